@@ -89,6 +89,8 @@ const SIM_STARTERS =
   '^(workers/(sim|match)[.]worker|server/cli/(command|agent/try(Chaos|Command|Match))|server/threads/match(Service|Threads))[.]ts$'
 /** Adapters that depend on Node.js. */
 const SERVER_ADAPTERS = '^src/platform/(server/|crypto/nodeFast[.]ts$)'
+/** The tests' static host takes its headers from the server's code, so that the two cannot differ. */
+const SERVER_HEADERS_IN_TESTS = '^e2e/support/serverHeaders[.]ts$'
 /** The only file in the page that connects the WebRTC bridge. */
 const RTC_WIRE = '^src/app/[^.]*rtcWire[.]ts$'
 /** The only files in the page that deal with the stored identities of other tabs. */
@@ -493,7 +495,7 @@ module.exports = {
       name: 'no-import-of-entry-points',
       severity: 'error',
       comment: 'Workers and the server are entry points, so other code must not import them.',
-      from: { path: '^(src|e2e|bench)/' },
+      from: { path: '^(src|e2e|bench)/', pathNot: SERVER_HEADERS_IN_TESTS },
       to: { path: '^(workers|server)/', dependencyTypesNot: ['type-only'] }
     },
     {
@@ -508,7 +510,10 @@ module.exports = {
       severity: 'error',
       comment: 'End-to-end tests use the product as a user does, so they must not import its source.',
       // These two run in the browser, as unit tests on real storage.
-      from: { path: '^e2e/', pathNot: '^e2e/browsers/storage/(setup|quota[.]browser)[.]ts$' },
+      from: {
+        path: '^e2e/',
+        pathNot: ['^e2e/browsers/storage/(setup|quota[.]browser)[.]ts$', SERVER_HEADERS_IN_TESTS]
+      },
       to: { path: '^(src|workers|server|bench)/' }
     },
     {

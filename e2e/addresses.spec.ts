@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { sharedBrowser } from './support/chromium'
 import { joinTab, waitForStatus } from './support/node'
-import { consoleOf, openPage, showScreen } from './support/page'
+import { openPage, showScreen } from './support/page'
 import { reporter } from './support/report'
 import { startServer, type RunningServer } from './support/server'
 import { teacherUrlOf } from './support/teacherUrl'
@@ -207,7 +207,3 @@ it.each(SHORTCUTS)('the shortcut %s opens %s', (...row) =>
     expect((await waitForScreen(row)).tab).toBe(row[1])
   })
 )
-
-it('no address causes an error in the page', () => {
-  expect(consoleOf(page).filter(line => line.startsWith('uncaught'))).toEqual([])
-})

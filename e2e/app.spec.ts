@@ -466,10 +466,8 @@ describe('an agent’s key', () => {
     }))
 })
 
-it('the tests above cause no console errors, warnings, security policy violations or third-party requests', () => {
-  const problems = pages.flatMap(page =>
-    consoleOf(page).filter(line => /^(error|warning|uncaught)|content security policy|trusted ?type/i.test(line))
-  )
+it('the tests above cause no console errors, warnings or third-party requests', () => {
+  const problems = pages.flatMap(page => consoleOf(page).filter(line => /^(error|warning)/.test(line)))
   expect(problems).toEqual([])
   expect(foreignRequests).toEqual([])
   expect(pages.length).toBeGreaterThanOrEqual(5)

@@ -1,4 +1,4 @@
-/** Tries applications with two players on the Apps screen of a static host, which sends no security headers. */
+/** Tries applications with two players on the Apps screen. */
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { appIn, openFile, releasedExample, repaintFirstPixel, waitAcrossRestart } from './support/apps'
@@ -11,6 +11,7 @@ const AUCTION = firstApplication('http://127.0.0.1:8080')
 const lineOf = (html: string, text: string) => html.split('\n').findIndex(line => line.includes(text)) + 1
 
 const visit = withoutServer()
+const visitBareHost = withoutServer({ isBare: true })
 
 function screenOf(page: Page) {
   const region = (name: string) => page.getByRole('region', { name, exact: true })
@@ -59,6 +60,26 @@ it('starts a new game for another application', () =>
     await page.getByLabel('Open the edited file').setInputFiles('public/examples/pixels.html')
     await log.getByText('No action is final yet.').waitFor()
     expect(await page.getByText('will be replayed').count()).toBe(0)
+  }))
+
+it('continues the game for an edit under another name, and starts a new one for each file without a title', () =>
+  onScreen('other names', '#/apps', async ({ page, ada, log }) => {
+    const untitled = AUCTION.replace(/<title>.*<\/title>/, '')
+    const open = (name: string, html: string) => openFile(page, html, undefined, name)
+    await open('bids.html', `<title>Bids</title>${untitled}`)
+    await ada.getByRole('button').click()
+    await log.getByText('1 final').waitFor()
+    await open('bids (1).html', `<title>Bids</title><p>Edited</p>${untitled}`)
+    await waitAcrossRestart(ada.getByText('Edited'))
+    await waitAcrossRestart(ada.getByText('1 from Ada'))
+
+    for (const name of ['first.html', 'second.html']) {
+      await open(name, untitled)
+      await log.getByText('No action is final yet.').waitFor()
+      await waitAcrossRestart(ada.getByText('0 from nobody'))
+      await ada.getByRole('button').click()
+      await log.getByText('1 final').waitFor()
+    }
   }))
 
 it('keeps a split’s pending bid through an edit, another player and another screen, and applies it once', () =>
@@ -304,7 +325,9 @@ it('runs an auction that was downloaded from release 0.6.0, with its deadline', 
   }))
 
 it('runs no file in a frame that another page has embedded without a sandbox', () =>
-  onScreen('unsandboxed frame', '#/apps', async ({ page }) => {
+  visitBareHost('unsandboxed frame', async ({ url, context, pages }) => {
+    const page = await openPage(context, `${url}#/apps`)
+    pages.push(page)
     await page.evaluate(async () => {
       const frame = document.body.appendChild(
         Object.assign(document.createElement('iframe'), { src: 'app-frame.html' })

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
-import { consoleOf, openPage } from './support/page'
+import { openPage } from './support/page'
 import { withReport } from './support/report'
 import { startServer } from './support/server'
 import { scaleTimeout } from './support/wait'
@@ -47,7 +47,6 @@ async function playWithBots(page: Page): Promise<void> {
     .filter({ hasText: /Bot\W*’s meme/ })
   await botsMeme.locator('canvas[data-painted]').first().waitFor()
   expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
-  expect(consoleOf(page).filter(line => line.startsWith('uncaught'))).toEqual([])
   expect(await audit(page, 'Live with bots')).toEqual([])
 }
 

@@ -4,7 +4,8 @@ import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playw
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { launchBrowser, sharedBrowser } from './support/chromium'
 import { join, waitForStatus } from './support/node'
-import { consoleOf, openPage, showScreen } from './support/page'
+import { openPage, showScreen } from './support/page'
+import { allowPageError } from './support/pageErrors'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
 import { invitationHashOf } from './support/teacherUrl'
@@ -29,8 +30,6 @@ async function newContext(options: BrowserContextOptions = {}, browser?: Browser
   return context
 }
 
-const uncaught = (page: Page) => consoleOf(page).filter(line => line.startsWith('uncaught'))
-
 describe('without WebAssembly', () => {
   it('every screen that needs WebAssembly says that it is switched off, and the Learn screen still works', async () => {
     const browser = await launchBrowser(['--js-flags=--jitless'])
@@ -46,7 +45,6 @@ describe('without WebAssembly', () => {
         })
         await page.getByRole('link', { name: 'Read the concepts' }).click()
         await page.locator('.screen h1').waitFor()
-        expect(uncaught(page)).toEqual([])
       }
     } finally {
       contexts.length = 0
@@ -55,6 +53,7 @@ describe('without WebAssembly', () => {
   })
 
   it('the page blames the site’s security policy when that policy blocks WebAssembly, and the tab keeps its identity', async () => {
+    allowPageError(/Policy violation: script-src/)
     const page = await openPage(await newContext(), server.url)
     const { publicKey } = await join(page)
     await page.route(`${server.url}/`, async route => {
@@ -91,7 +90,6 @@ describe('the page', () => {
     await page.getByText('Check it without the state').waitFor()
     await showScreen(page, '#/proof')
     await page.locator('input[type=file]').waitFor({ state: 'attached' })
-    expect(uncaught(page)).toEqual([])
   })
 
   it('shows a lesson inside a frame of another site', async () => {
@@ -101,7 +99,6 @@ describe('the page', () => {
     try {
       const page = await openPage(await newContext(), `http://localhost:${course.address().port}/`)
       await page.frameLocator('iframe').getByRole('button', { name: 'Run the simulation' }).waitFor()
-      expect(uncaught(page)).toEqual([])
     } finally {
       course.close()
     }
@@ -128,7 +125,6 @@ describe('a class', () => {
     await student.getByRole('button', { name: /^Join as/ }).click()
     for (const page of [projector, student]) {
       await waitFor('a wake lock request', () => page.evaluate(() => window.askedForWakeLock), Boolean, SOON_MS)
-      expect(uncaught(page)).toEqual([])
     }
   })
 })

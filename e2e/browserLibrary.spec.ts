@@ -6,6 +6,7 @@ import { guideExamples } from './support/libraryGuide'
 import { openLibraryPage, run } from './support/libraryPage'
 import { serverStatus } from './support/node'
 import { consoleOf } from './support/page'
+import { allowPageError } from './support/pageErrors'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
 import { endWorkers, freezeWorkers } from './support/tabFaults'
@@ -170,6 +171,7 @@ describe('the browser library', () => {
     ['script-src http: blob:', 'wasm-blocked', /'wasm-unsafe-eval'/],
     ["connect-src 'self'", 'server-unreachable', /connect-src/]
   ])('names the remedy for the policy %s', async (policy, code, remedy) => {
+    allowPageError(/^Policy violation|WebAssembly/)
     site.files.set('/strict', { text: '<!doctype html><script type="module" src="/start.js"></script>', policy })
     site.files.set('/start.js', { text: 'window.result = failure(start())' })
     expect(await run(await open('/strict'), 'result')).toEqual(failureOf(code, remedy))

@@ -6,7 +6,7 @@ import { auditView } from './support/axe'
 import { INSECURE_HOST } from './support/chromium'
 import { Classroom, FINAL_MS, press, tabTo } from './support/classroom'
 import { status, waitForStatus } from './support/node'
-import { consoleOf, hideTab, showTab } from './support/page'
+import { hideTab, showTab } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
@@ -251,7 +251,6 @@ describe('an application in a class', () => {
       await press(phone, 'Rejoin as a new node')
       await phone.getByRole('button', { name: 'Class details' }).waitFor()
       await paintUntilFinal(100)
-      expect([...room.pages, phone].flatMap(consoleOf).filter(line => line.startsWith('uncaught'))).toEqual([])
     }))
 
   // The simulated students do not outlast the server, so this comes last.

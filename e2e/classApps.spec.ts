@@ -8,7 +8,7 @@ import { INSECURE_HOST } from './support/chromium'
 import { Classroom, FINAL_MS, press, VOTES_MS } from './support/classroom'
 import { firstApplication } from './support/libraryGuide'
 import { serverStatus, status } from './support/node'
-import { consoleOf, showScreen } from './support/page'
+import { showScreen } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
@@ -175,6 +175,5 @@ describe('a class with applications', () => {
         ({ quorum }) => quorum.validators === 5,
         VOTES_MS
       )
-      expect([...room.pages, ...phones].flatMap(consoleOf).filter(line => line.startsWith('uncaught'))).toEqual([])
     }))
 })

@@ -34,7 +34,7 @@ describe('a classroom lesson', () => {
   let room: Classroom | undefined
 
   beforeAll(async () => {
-    ;[server, staticHost] = await Promise.all([startServer(), startStaticServer()])
+    ;[server, staticHost] = await Promise.all([startServer(), startStaticServer({ isBare: true })])
   })
   afterAll(async () => {
     await room?.close()

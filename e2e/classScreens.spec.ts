@@ -6,7 +6,7 @@ import { INSECURE_HOST, sharedBrowser } from './support/chromium'
 import { Classroom, PHONE, press } from './support/classroom'
 import type { TeachersBoard } from './support/classroom'
 import { startCrowd } from './support/crowd'
-import { consoleOf, hideTab, openPage, showScreen, showTab } from './support/page'
+import { hideTab, openPage, showScreen, showTab } from './support/page'
 import { scanQrCode } from './support/qrScanner'
 import { startServer } from './support/server'
 import { waitFor } from './support/wait'
@@ -108,7 +108,6 @@ it('keeps the screen of a student who is about to vote on without the Wake Lock 
     await waitFor('the video to play again', isPlaying, Boolean, CROWD_MS)
   }
   await waitFor('a call to the wake lock service', () => wakeLockCalls(browser, interrupt), Boolean, CROWD_MS)
-  expect(consoleOf(phone).filter(line => /Content.Security.Policy|uncaught/i.test(line))).toEqual([])
   expect(await audit(phone, 'student, plain http')).toEqual([])
 
   await press(phone, 'Only watch')

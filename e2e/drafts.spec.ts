@@ -5,7 +5,7 @@ import { appIn } from './support/apps'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
 import { openDisclosure } from './support/disclosure'
-import { consoleOf, openPage, showScreen } from './support/page'
+import { openPage, showScreen } from './support/page'
 import { startStaticServer, type StaticServer } from './support/staticServer'
 import { scaleTimeout } from './support/wait'
 
@@ -16,16 +16,12 @@ const newContext = async () =>
   (await sharedBrowser()).newContext({ reducedMotion: 'reduce', permissions: ['clipboard-read', 'clipboard-write'] })
 
 beforeAll(async () => {
-  host = await startStaticServer('/')
+  host = await startStaticServer()
 })
 beforeEach(async () => {
   context = await newContext()
 })
-afterEach(async () => {
-  const uncaught = context.pages().flatMap(page => consoleOf(page).filter(line => line.startsWith('uncaught')))
-  await context.close()
-  expect(uncaught).toEqual([])
-})
+afterEach(() => context.close())
 afterAll(() => host?.stop())
 
 const visit = (hash: string) => openPage(context, host.url + hash)

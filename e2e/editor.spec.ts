@@ -4,7 +4,7 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
 import { tap } from './support/pace'
-import { consoleOf, openPage } from './support/page'
+import { openPage } from './support/page'
 import { startStaticServer, type StaticServer } from './support/staticServer'
 import { scaleTimeout } from './support/wait'
 
@@ -12,13 +12,9 @@ let host: StaticServer
 let context: BrowserContext
 
 beforeAll(async () => {
-  host = await startStaticServer('/')
+  host = await startStaticServer()
 })
-afterEach(async () => {
-  const uncaught = context.pages().flatMap(page => consoleOf(page).filter(line => line.startsWith('uncaught')))
-  await context.close()
-  expect(uncaught).toEqual([])
-})
+afterEach(() => context.close())
 afterAll(() => host?.stop())
 
 async function visit(hash: string, options: BrowserContextOptions = {}): Promise<Page> {

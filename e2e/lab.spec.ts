@@ -312,8 +312,6 @@ describe('the lab', () => {
       pages.push(page)
       await page.getByText('This tab is only watching', { exact: false }).waitFor()
       expect(await audit(page, 'the replay in a tab that is not a node')).toEqual([])
-      const pageErrors: string[] = []
-      page.on('pageerror', ({ message }) => pageErrors.push(message))
       await join(page)
       // Leave the lab and return through the link on the Blocks screen.
       await showScreen(page, '#/chain')
@@ -322,7 +320,6 @@ describe('the lab', () => {
         .filter({ hasText: /block #\d+/ })
         .waitFor()
       expect(await audit(page, 'the last minutes of a room')).toEqual([])
-      expect(pageErrors).toEqual([])
       await page.keyboard.press('End')
       await heading(page)
         .filter({ hasText: /block #\d+ is final/ })

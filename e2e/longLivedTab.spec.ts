@@ -11,6 +11,7 @@ import { freezeWorkers } from './support/tabFaults'
 import { join, status, waitForStatus } from './support/node'
 import { REMOVE_NEWER_APIS } from './support/oldBrowser'
 import { openPage, showScreen } from './support/page'
+import { allowPageError } from './support/pageErrors'
 import { reporter } from './support/report'
 import { startStaticServer } from './support/staticServer'
 import { startServer } from './support/server'
@@ -122,6 +123,7 @@ it('loads a screen’s styles and code even if the first request for each file f
 
 it('suggests a remedy when the page’s script fails to run', () =>
   report('not started', async () => {
+    allowPageError(/SyntaxError/)
     const page = await visit('', host.url, context =>
       context.route(/\/index-[^/]+\.js$/, route =>
         route.fulfill({ contentType: 'text/javascript', body: 'newer syntax' })
@@ -213,7 +215,7 @@ describe('a tab in a room', () => {
   let server: RunningServer
   let oldHost: StaticServer
   beforeAll(async () => {
-    oldHost = await startStaticServer('/', REMOVE_NEWER_APIS)
+    oldHost = await startStaticServer({ workerPrelude: REMOVE_NEWER_APIS })
     server = await startServer({ intervalMs: BLOCK_INTERVAL_MS, env: { NODE_OPTIONS: TEN_MINUTES_AHEAD } })
   })
   afterAll(async () => {

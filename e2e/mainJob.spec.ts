@@ -8,7 +8,7 @@ import { sharedBrowser } from './support/chromium'
 import { Classroom, press } from './support/classroom'
 import { openDisclosure } from './support/disclosure'
 import { hashAt, serverStatus, status, waitForStatus } from './support/node'
-import { consoleOf, showTab, hideTab, openPage, showScreen } from './support/page'
+import { showTab, hideTab, openPage, showScreen } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
@@ -182,10 +182,6 @@ describe('a room of three tabs and a server', { tags: 'quick' }, () => {
       })
       await expectProgress()
     }))
-
-  it('throws no uncaught error in any tab', () => {
-    expect(tabs.flatMap(consoleOf).filter(line => line.startsWith('uncaught'))).toEqual([])
-  })
 })
 
 describe('a class', { tags: 'quick' }, () => {
@@ -231,7 +227,6 @@ describe('the lab', { tags: 'quick' }, () => {
         await button(page, 'Reconnect').waitFor()
         for (let block = 0; block < 2; block++) await page.keyboard.press('k')
         await page.getByRole('heading', { name: 'the sides have 3 and 2, so neither can finalise' }).waitFor()
-        expect(consoleOf(page).filter(line => line.startsWith('uncaught'))).toEqual([])
       },
       { reducedMotion: 'reduce' }
     ))

@@ -11,7 +11,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { sharedBrowser } from './support/chromium'
 import { openDisclosure } from './support/disclosure'
 import { status, waitForStatus } from './support/node'
-import { consoleOf, hideTab, openPage, showScreen, showTab, watchRequests } from './support/page'
+import { hideTab, openPage, showScreen, showTab, watchRequests } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
@@ -454,7 +454,6 @@ describe('hostile memes', () => {
       }
       await viewer.locator('[data-meme] canvas[data-painted]').first().waitFor()
       for (const page of [author, viewer]) await expectNoAttack(page)
-      expect(pages.flatMap(page => consoleOf(page)).filter(line => line.startsWith('uncaught'))).toEqual([])
     }))
 
   const waitForEmptyMempool = (page: Page) =>

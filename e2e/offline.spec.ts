@@ -88,7 +88,7 @@ describe('the offline copy', () => {
   })
 
   it('gives way to a new build, and to another application, below a path', async () => {
-    const host = await startStaticServer('/~class/')
+    const host = await startStaticServer({ folder: '/~class/' })
     try {
       const page = await openPage(context, `${host.url}#/learn`)
       await waitForOfflineCopy(page)

@@ -70,7 +70,9 @@ function useProfile(release: string, reopenedAt: number): void {
   let context: BrowserContext
 
   beforeAll(async () => {
-    host = await startStaticServer('/', `const { now } = Date; Date.now = () => now() + ${reopenedAt - Date.now()}`)
+    host = await startStaticServer({
+      workerPrelude: `const { now } = Date; Date.now = () => now() + ${reopenedAt - Date.now()}`
+    })
     profile = await unpackSample(`${release}/browser/profile-static-8320.tar.gz`)
     context = await openProfile(profile, host.port)
     page = await openPage(context, `http://${ORIGINAL_HOST}/`)

@@ -34,7 +34,7 @@ const report = reporter(
 beforeAll(async () => {
   server = await startServer()
   proxy = await startReverseProxy(server.port)
-  host = await startStaticServer('/site/')
+  host = await startStaticServer({ folder: '/site/', isBare: true })
   browser = await launchBrowser(['--host-resolver-rules=MAP school.test 127.0.0.1'])
   origin = `http://school.test:${proxy.port}`
 })

@@ -68,7 +68,7 @@ describe('a room with an authority (administrator key)', () => {
 
   beforeAll(async () => {
     // Serve the page from a subfolder, as personal static hosts often do.
-    host = await startStaticServer('/~class/quorumble/')
+    host = await startStaticServer({ folder: '/~class/quorumble/', isBare: true })
     context = await (
       await sharedBrowser()
     ).newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce' })

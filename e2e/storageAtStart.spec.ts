@@ -2,7 +2,7 @@
  * Tests that a starting tab never loses its identity (agent) because storage is slow, full or in
  * use by another tab.
  */
-import type { Page, Worker } from 'playwright-core'
+import type { Page, Route, Worker } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
 import { INSECURE_HOST } from './support/chromium'
 import { join, joinTab, status, waitForStatus } from './support/node'
@@ -39,25 +39,18 @@ async function stallDatabase(page: Page, name: string): Promise<() => Promise<vo
  */
 async function occupyNodeWorker(page: Page): Promise<() => Promise<void>> {
   const worker: Worker = page.workers().find(each => each.url().includes('node.worker'))!
-  // A blob URL is the one signal that a worker can read without returning to its event loop.
-  const flag = await page.evaluate(() => URL.createObjectURL(new Blob(['busy'])))
-  const started = worker.waitForEvent('console', message => message.text() === 'busy')
-  const task = worker.evaluate(url => {
-    console.log('busy')
-    try {
-      for (;;) {
-        const request = new XMLHttpRequest()
-        request.open('GET', url, false)
-        request.send()
-      }
-    } catch {
-      // The URL was revoked.
-    }
-  }, flag)
-  await started
+  // A synchronous request waits without returning to the worker's event loop.
+  const held = Promise.withResolvers<Route>()
+  await page.context().route('**/held', route => held.resolve(route))
+  const task = worker.evaluate(() => {
+    const request = new XMLHttpRequest()
+    request.open('GET', 'held', false)
+    request.send()
+  })
+  const route = await held.promise
   return async () => {
     expect(await Promise.race([task.then(() => 'finished'), page.evaluate(() => 'busy')])).toBe('busy')
-    await page.evaluate(url => URL.revokeObjectURL(url), flag)
+    await route.fulfill({ body: '' })
     await task
   }
 }

@@ -26,6 +26,7 @@ export default defineConfig({
     environment: 'node',
     env: TEST_ENVIRONMENT,
     globalSetup: ['e2e/support/setup.ts'],
+    setupFiles: ['e2e/support/failOnPageErrors.ts'],
     pool: 'forks',
     // Files that run in the same process share one browser.
     isolate: false,

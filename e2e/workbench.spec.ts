@@ -4,7 +4,7 @@ import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { audit, auditView } from './support/axe'
 import { sharedBrowser } from './support/chromium'
-import { consoleOf, openPage } from './support/page'
+import { openPage } from './support/page'
 import { startStaticServer, type StaticServer } from './support/staticServer'
 import { waitFor } from './support/wait'
 
@@ -18,16 +18,12 @@ let context: BrowserContext
 const newContext = async (options = {}) => (await sharedBrowser()).newContext({ reducedMotion: 'reduce', ...options })
 
 beforeAll(async () => {
-  host = await startStaticServer('/~class/')
+  host = await startStaticServer({ folder: '/~class/' })
 })
 beforeEach(async () => {
   context = await newContext({ permissions: ['clipboard-read', 'clipboard-write'] })
 })
-afterEach(async () => {
-  const uncaught = context.pages().flatMap(page => consoleOf(page).filter(line => line.startsWith('uncaught')))
-  await context.close()
-  expect(uncaught).toEqual([])
-})
+afterEach(() => context.close())
 afterAll(() => host?.stop())
 
 const protocol = (name: string) => readFile(new URL(`../public/protocols/${name}.js`, import.meta.url), 'utf8')

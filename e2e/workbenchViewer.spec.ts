@@ -26,7 +26,7 @@ export const invariant = nodes => nodes.filter(node => node.state.isAwake).lengt
 let host: StaticServer
 let context: BrowserContext
 beforeAll(async () => {
-  host = await startStaticServer('/')
+  host = await startStaticServer()
   context = await (await sharedBrowser()).newContext({ reducedMotion: 'reduce' })
 })
 afterAll(async () => {

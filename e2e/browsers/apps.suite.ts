@@ -72,7 +72,7 @@ describe.each(ENGINES)('an application in %s', engine => {
   }
 
   beforeAll(async () => {
-    ;[server, staticHost] = await Promise.all([startServer({ intervalMs: 1000 }), startStaticServer()])
+    ;[server, staticHost] = await Promise.all([startServer({ intervalMs: 1000 }), startStaticServer({ isBare: true })])
     const { origin, port } = new URL(staticHost.url)
     hostile = HOSTILE.replaceAll('ELSEWHERE', `${origin}/elsewhere`)
     proxy = await startProxy(server.port, Number(port))

@@ -124,6 +124,5 @@ describe('a class that holds a match', () => {
 
     await room.teacher.click(/^Open the next round/)
     await room.projector.waitForText(/round 2[^]*4 entries so far/)
-    for (const tab of [room.teacher, room.projector, ...room.phones]) expect(await tab.errors()).toEqual([])
   })
 })

@@ -15,7 +15,6 @@ async function paintAndWait(phone: Tab, screens: Tab[]): Promise<void> {
   ])
   for (const { app } of screens) await app.waitForElement('#wall [style*="background-color: rgb"]')
   await phone.app.waitForText(/Every pixel that you see is final/, CLASS_MS)
-  expect(await phone.errors()).toEqual([])
 }
 
 describe.each(['npm pack', 'git URL'] as const)('the package from %s', source => {

@@ -88,7 +88,6 @@ describe.each(ENGINES)('a learner with a phone in %s', engine => {
     await tab.waitForText(/completes the first hour[^]*Blocks are becoming final:/)
     await tab.click(/^Leave the testnet/)
     await tab.waitForText(/Your testnets/)
-    expect(await tab.errors()).toEqual([])
   })
 
   it('solves a level after a wrong attempt', async () => {
@@ -116,7 +115,6 @@ describe.each(ENGINES)('a learner with a phone in %s', engine => {
     await tab.type(LEADER_SOLUTION)
     await tab.click(/^Attack$/)
     await tab.waitForText(/No violation in 500 runs/)
-    expect(await tab.errors()).toEqual([])
     await tab.reload()
     await tab.waitForElement('.verdict a[href="#/lab/exercise/backup"]')
   })
@@ -127,6 +125,5 @@ describe.each(ENGINES)('a learner with a phone in %s', engine => {
     await tab.waitForElement('.viewer canvas')
     const shown = await tab.run(() => document.querySelector('.workbench')!.textContent)
     for (const text of counterexample) expect(shown).toContain(text)
-    expect(await tab.errors()).toEqual([])
   })
 })

@@ -1,6 +1,7 @@
 /** Runs the guide's plain page, which imports `/quorumble.js` from another origin, in each engine. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { firstApplication, guideExamples } from '../support/libraryGuide'
+import { allowPageError } from '../support/pageErrors'
 import { startServer } from '../support/server'
 import type { RunningServer } from '../support/server'
 import { startUserSite } from '../support/userSite'
@@ -153,6 +154,7 @@ describe.each(ENGINES)('the browser library in %s', engine => {
   })
 
   it('names the remedy if a content security policy forbids its worker', async () => {
+    allowPageError(/Policy violation: worker-src/)
     site.files.set('/strict', { text: '<!doctype html>', policy: "worker-src 'self'" })
     await tab.open(`http://localhost:${site.port}/strict`)
     const start = `({ startNode }) => startNode({ join: '${server.url}' })`

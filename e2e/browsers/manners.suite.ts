@@ -81,7 +81,6 @@ describe.each(Object.entries(JOURNEYS))('%s', (_, play) => {
       plainEnd ??= end
       expect(String(end)).toMatch(/[a-z1-9]/i)
       expect(end).toEqual(plainEnd)
-      expect(await tab.errors()).toEqual([])
     })
   })
 })

@@ -31,6 +31,5 @@ describe.each(ENGINES)('a match in %s', engine => {
     const inBrowser = await tab.until('the saved match', () => document.body.dataset.download)
     const { saved } = await matchInNode({ 'match.json': inBrowser }, '--seeds', '1')
     expect(fingerprintsOf(saved)).toEqual([fingerprintsOf(inBrowser)[0]])
-    expect(await tab.errors()).toEqual([])
   })
 })

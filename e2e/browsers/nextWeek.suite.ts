@@ -37,6 +37,5 @@ describe('a WebKit phone in the next lesson', () => {
     await phone.click(/^My earlier results/)
     await phone.waitForText(/1 of 1 right/)
     await room.photograph('next-week')
-    expect(await phone.errors()).toEqual([])
   })
 })

@@ -175,6 +175,5 @@ describe('a lesson with phones only', () => {
     await student.reload()
     await student.waitForText(/I proposed/)
     expect(await inSummary()).toBe(atEnd)
-    for (const phone of lesson.phones) expect(await phone.errors(), phone.engine).toEqual([])
   })
 })

@@ -154,7 +154,6 @@ describe.each(ENGINES)('the screens in %s', engine => {
         if (folder) await takeScreenshots(tab, folder, name, size)
         expect.soft((await tab.run(layoutFaults)).join(' '), `at ${size.width} px`).toBe('')
       }
-      expect(await tab.errors()).toEqual([])
     }
   )
 })

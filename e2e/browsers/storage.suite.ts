@@ -5,6 +5,7 @@ import { runInTab } from './storage/runInTab'
 import { Browser, type BrowserOptions } from './support/browser'
 import { ENGINES, type Engine } from './support/driver'
 import { INSECURE_HOST, startProxy } from './support/proxy'
+import { allowPageError } from '../support/pageErrors'
 
 /** `npm test -- --thorough` runs the same files on fake-indexeddb. */
 const CONTRACTS = [
@@ -23,6 +24,8 @@ const QUOTA_TESTS = ['e2e/browsers/storage/quota.browser.ts']
 const QUOTA_BYTES = 8 * 1024 * 1024
 
 async function expectToPass(files: string[], engine: Engine, port: number, options: BrowserOptions): Promise<void> {
+  // The page is Vitest's, which lists uncaught errors among the failures. It has more when its server closes.
+  allowPageError(/[?&]sessionId=/)
   const proxy = await startProxy(port)
   onTestFinished(() => proxy.stop())
   const browser = await Browser.launch(engine, proxy.port, options)

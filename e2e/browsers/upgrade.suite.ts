@@ -6,9 +6,10 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { BURST, LIST } from '../support/apps'
 import { serverStatus } from '../support/node'
+import { allowPageError } from '../support/pageErrors'
 import { findRelease } from '../support/release'
 import { startServer, type RunningServer } from '../support/server'
 import { startUserSite, type UserSite } from '../support/userSite'
@@ -28,6 +29,8 @@ beforeAll(async () => {
   await writeFile(join(folder, 'list.html'), LIST)
 })
 afterAll(() => rm(folder, { recursive: true, force: true }))
+// A released page may leave it uncaught that its files are gone.
+beforeEach(() => allowPageError(/failed to load|dynamically imported module|Importing a module script failed/))
 
 const releasedServer = (name: string) => () => ({
   program: release!.serverProgram,

@@ -23,6 +23,7 @@ const LONG = '{phoneLesson,manners,installed,upgrade}'
 export const SUITE_OPTIONS = {
   environment: 'node',
   env: TEST_ENVIRONMENT,
+  setupFiles: 'e2e/support/failOnPageErrors.ts',
   pool: 'forks',
   testTimeout: HANG_TIMEOUT_MS,
   hookTimeout: HANG_TIMEOUT_MS,

@@ -1,9 +1,10 @@
-/** Serves dist/ like a plain static host, with no node and no API. */
+/** Serves dist/ like a static host, with no node and no API. */
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { extname, join, normalize, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { serverHeaders } from './serverHeaders'
 
 const dist = fileURLToPath(new URL('../../dist', import.meta.url))
 
@@ -44,13 +45,17 @@ export interface StaticServer {
   stop(): Promise<void>
 }
 
-/**
- * Starts the static host.
- * @param folder the path under which the page is served, such as `/~class/quorumble/`. The build
- *   must work under any path.
- * @param workerPrelude a script that runs in each worker before the worker's own code
- */
-export async function startStaticServer(folder = '/', workerPrelude = ''): Promise<StaticServer> {
+export interface HostOptions {
+  /** The path under which the page is served, such as `/~class/quorumble/`. The build must work under any path. */
+  folder?: string
+  /** A script that runs in each worker before the worker's own code. */
+  workerPrelude?: string
+  /** Leaves out the real server's security headers. This is only for tests whose subject is such a host. */
+  isBare?: boolean
+}
+
+export async function startStaticServer(options: HostOptions = {}): Promise<StaticServer> {
+  const { folder = '/', workerPrelude = '', isBare = false } = options
   const missed: string[] = []
   let assets = ASSETS
   let otherPage: string | null = null
@@ -59,6 +64,7 @@ export async function startStaticServer(folder = '/', workerPrelude = ''): Promi
     void resolveRequest(request.url ?? '/', folder, assets, workerPrelude).then(found => {
       if (!found) missed.push(request.url ?? '/')
       response.writeHead(found ? 200 : 404, {
+        ...(found && !isBare && serverHeaders(request, found.name, found.body)),
         'content-type': found?.type ?? 'text/plain',
         'cache-control': 'no-store'
       })
@@ -93,18 +99,21 @@ async function resolveRequest(
   folder: string,
   assets: string,
   workerPrelude: string
-): Promise<{ type: string; body: Buffer } | null> {
+): Promise<{ name: string; type: string; body: Buffer } | null> {
   try {
     const path = decodeURIComponent(new URL(url, 'http://host').pathname)
     if (!path.startsWith(folder)) return null
     const requested = path.slice(folder.length) || PAGE
-    if (requested.endsWith(PRELUDE_FILE)) return { type: CONTENT_TYPES['.js']!, body: Buffer.from(workerPrelude) }
+    if (requested.endsWith(PRELUDE_FILE))
+      return { name: requested, type: CONTENT_TYPES['.js']!, body: Buffer.from(workerPrelude) }
     const isAsset = requested.startsWith(assets)
     if (assets !== ASSETS && !isAsset && requested.startsWith(ASSETS)) return null
-    const file = normalize(join(dist, isAsset ? ASSETS + requested.slice(assets.length) : requested))
+    const name = isAsset ? ASSETS + requested.slice(assets.length) : requested
+    const file = normalize(join(dist, name))
     if (!file.startsWith(dist + sep)) return null
     const body = await readFile(file)
     return {
+      name,
       type: CONTENT_TYPES[extname(file)] ?? 'application/octet-stream',
       body: rewriteFile(requested, body, assets, workerPrelude)
     }

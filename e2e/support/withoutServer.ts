@@ -7,7 +7,7 @@ import { afterAll, beforeAll } from 'vitest'
 import { SOFTWARE_GPU_FLAGS, launchBrowser, sharedBrowser } from './chromium'
 import { withReport } from './report'
 import { startStaticServer } from './staticServer'
-import type { StaticServer } from './staticServer'
+import type { HostOptions, StaticServer } from './staticServer'
 
 interface Visit {
   url: string
@@ -25,14 +25,12 @@ interface VisitOptions extends BrowserContextOptions {
  * Sets up a static host for a group of specs.
  * @returns a function that runs one spec, given a name for its failure report
  */
-export function withoutServer(): (
-  name: string,
-  body: (visit: Visit) => Promise<void>,
-  options?: VisitOptions
-) => Promise<void> {
+export function withoutServer(
+  hostOptions?: HostOptions
+): (name: string, body: (visit: Visit) => Promise<void>, options?: VisitOptions) => Promise<void> {
   let host: StaticServer
   beforeAll(async () => {
-    host = await startStaticServer()
+    host = await startStaticServer(hostOptions)
   })
   afterAll(() => host?.stop())
   return async (name, body, { hasGpu = false, ...options } = {}) => {

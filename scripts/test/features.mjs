@@ -198,6 +198,8 @@ export const FEATURES = {
       'viewing',
       'longLivedTab',
       'deadWorker',
+      'errorNotice',
+      'pageErrors',
       'largeRoom',
       'browserFeatures',
       'console',

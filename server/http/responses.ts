@@ -52,7 +52,7 @@ const SECURITY_HEADERS: OutgoingHttpHeaders = {
  * For responses that run no code of their own: data, styles, and scripts that a page imports. It is
  * stricter than the page's policy, which would be larger than many of these responses.
  */
-const INERT_HEADERS: OutgoingHttpHeaders = { 'content-security-policy': "default-src 'none'" }
+const INERT_POLICY = "default-src 'none'"
 
 /** The browser library, which pages of any origin may import. */
 const LIBRARY_PATH = '/quorumble.js'
@@ -82,7 +82,7 @@ function encodeAnswer(request: IncomingMessage, parts: readonly BodyPart[]) {
   return {
     chunks: isCompressed ? gzipOf(parts) : parts.map(({ bytes }) => bytes),
     headers: {
-      ...INERT_HEADERS,
+      'content-security-policy': INERT_POLICY,
       ...JSON_HEADERS,
       vary: 'accept-encoding',
       ...(isCompressed && { 'content-encoding': 'gzip' })
@@ -140,6 +140,25 @@ export function sendError(
   sendJson(request, response, status, { code: error.code, message: error.message }, headers)
 }
 
+function policyOf(request: IncomingMessage, path: string, { scriptHashes, policy, isInert }: StaticFile): string {
+  if (path === EMBED_PATH) return EMBED_POLICY
+  if (scriptHashes === undefined) return policy ?? (isInert ? INERT_POLICY : CONTENT_SECURITY_POLICY)
+  // On plain http a browser does not say whether a frame is asking, so the server cannot redirect
+  // it. The page must then be allowed to load, and it moves to the embedded view by itself.
+  const pagePolicy = 'sec-fetch-dest' in request.headers ? CONTENT_SECURITY_POLICY : FRAMEABLE_POLICY
+  return pagePolicy.replace(/script-src[^;]*/, sources => [sources, ...scriptHashes].join(' '))
+}
+
+/** Returns the headers that decide what a file of the page may do, and who may load it. */
+export function securityHeadersOf(request: IncomingMessage, path: string, file: StaticFile): OutgoingHttpHeaders {
+  return {
+    ...SECURITY_HEADERS,
+    'content-security-policy': policyOf(request, path, file),
+    // A sandboxed frame has no origin, so all of its requests for assets are cross-origin.
+    ...(file.immutable || path === LIBRARY_PATH ? { 'access-control-allow-origin': '*' } : {})
+  }
+}
+
 /**
  * Sends a static file with its ETag, compressed if the client accepts that. Responds with 304 if
  * the client's copy is current.
@@ -155,24 +174,13 @@ export async function sendFile(
   const compressed = accepted === undefined ? null : await file.compressed(accepted)
   const etag = `"${file.etag}${compressed === null ? '' : accepted === 'br' ? '-br' : '-gz'}"`
   const headers: OutgoingHttpHeaders = {
-    ...(file.isInert && INERT_HEADERS),
+    ...securityHeadersOf(request, path, file),
     etag,
     vary: 'accept-encoding',
-    'cache-control': file.immutable ? `public, max-age=${IMMUTABLE_MAX_AGE_S}, immutable` : 'no-cache',
-    // A sandboxed frame has no origin, so all of its requests for assets are cross-origin.
-    ...(file.immutable || path === LIBRARY_PATH ? { 'access-control-allow-origin': '*' } : {}),
-    ...(file.policy !== undefined && { 'content-security-policy': file.policy }),
-    ...(path === EMBED_PATH ? { 'content-security-policy': EMBED_POLICY } : {})
+    'cache-control': file.immutable ? `public, max-age=${IMMUTABLE_MAX_AGE_S}, immutable` : 'no-cache'
   }
-  // On plain http a browser does not say whether a frame is asking, so the server cannot redirect
-  // it. The page must then be allowed to load, and it moves to the embedded view by itself.
-  const pagePolicy = 'sec-fetch-dest' in request.headers ? CONTENT_SECURITY_POLICY : FRAMEABLE_POLICY
-  if (file.scriptHashes)
-    headers['content-security-policy'] = pagePolicy.replace(/script-src[^;]*/, sources =>
-      [sources, ...file.scriptHashes!].join(' ')
-    )
   if (matchesEtag(request.headers['if-none-match'], etag)) {
-    response.writeHead(304, { ...SECURITY_HEADERS, ...headers })
+    response.writeHead(304, headers)
     response.end()
     return
   }

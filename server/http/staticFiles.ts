@@ -110,7 +110,8 @@ async function listFiles(folder: string): Promise<string[]> {
   return [...visible.filter(entry => entry.isFile()).map(entry => join(folder, entry.name)), ...nested.flat()]
 }
 
-function fileAt(url: string, bytes: Buffer): StaticFile {
+/** Describes the file that is served at this URL path. */
+export function fileAt(url: string, bytes: Buffer): StaticFile {
   if (url === '/index.html') return pageFile(url, bytes)
   if (url === `/${APP_FRAME_FILE}`)
     return { ...staticFile(url, bytes), policy: `sandbox ${APP_SANDBOX}; ${APP_POLICY}` }

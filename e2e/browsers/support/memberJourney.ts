@@ -79,11 +79,10 @@ export async function playMembers({ tabs, browsers, url }: Room, manner: Manner)
   return {
     laptop: await shownBy(lena.tab),
     phone: await shownBy(pia.tab),
-    receipts: receipts.map(text => text.replace(/ #\d+$/, '')),
-    errors: [...(await lena.tab.errors()), ...(await pia.tab.errors())]
+    receipts: receipts.map(text => text.replace(/ #\d+$/, ''))
   }
 }
 
 const SHOWN = { away: ['Dana'], alliances: 1, isDanaOffered: false, memes: ['1 meme on this chain'] }
 
-export const MEMBERS_END = { laptop: SHOWN, phone: SHOWN, receipts: ['Lena sent you 12.9 units.'], errors: [] }
+export const MEMBERS_END = { laptop: SHOWN, phone: SHOWN, receipts: ['Lena sent you 12.9 units.'] }

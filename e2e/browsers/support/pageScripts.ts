@@ -1,26 +1,7 @@
 /** Functions that run inside a page or an application's frame. They cannot use anything from this module's scope. */
+import { WATCH_ERRORS_SCRIPT } from '../../support/pageErrors'
 import type { Point } from './driver'
 import { recordMovement } from './movement'
-
-declare global {
-  interface Window {
-    uncaught: string[]
-  }
-}
-
-/** Collects the errors of a top-level page, in the same way for every engine. */
-function collectErrors(): void {
-  if (window !== top) return
-  window.uncaught = []
-  addEventListener('error', ({ message }) => {
-    // This harmless notice means that a size change is reported one frame late. Virtual lists cause it.
-    if (!message.startsWith('ResizeObserver loop')) window.uncaught.push(message)
-  })
-  addEventListener('unhandledrejection', ({ reason }) => window.uncaught.push(String(reason)))
-  addEventListener('securitypolicyviolation', event =>
-    window.uncaught.push(`${event.violatedDirective} blocked ${event.blockedURI}`)
-  )
-}
 
 /** Lets `evaluateInApp` reach an application, which runs two frames deep and has no origin. */
 function answerInApp(): void {
@@ -32,7 +13,9 @@ function answerInApp(): void {
   })
 }
 
-export const INIT_SCRIPT = [collectErrors, answerInApp, recordMovement].map(script => `(${String(script)})()`).join(';')
+const callOf = (script: () => void) => `(${String(script)})()`
+
+export const INIT_SCRIPT = [WATCH_ERRORS_SCRIPT, callOf(answerInApp), callOf(recordMovement)].join(';')
 
 /** Evaluates an expression that yields a promise of a string, in the application within the iframe `selector`. */
 export function evaluateInApp(selector: string, expression: string, timeoutMs: number): Promise<string> {

@@ -1,6 +1,7 @@
 /** Drives a tab of Chromium or Firefox. Unlike Playwright, Puppeteer lets a tab behind another become hidden. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Page } from 'puppeteer-core'
+import { readConsoleLine } from '../../support/pageErrors'
 import { scaleTimeout } from '../../support/wait'
 import {
   COMMAND_MS,
@@ -44,6 +45,7 @@ export async function puppeteerTab(page: Page, options: LaunchOptions, hasTouch 
   }
 
   page.setDefaultTimeout(scaleTimeout(COMMAND_MS))
+  page.on('console', message => readConsoleLine(message.text()))
   await page.evaluateOnNewDocument(options.initScript)
   await resize(SIZE_OF[options.device])
   return {

@@ -73,11 +73,6 @@ export class Tab extends View {
     })
   }
 
-  /** Returns the uncaught errors and security policy violations since the last call or page load. */
-  errors(): Promise<string[]> {
-    return this.run(() => window.uncaught.splice(0))
-  }
-
   /** Writes a PNG of the viewport. */
   async screenshot(file: string): Promise<void> {
     await mkdir(dirname(file), { recursive: true })
@@ -88,7 +83,6 @@ export class Tab extends View {
   async dump(folder: string, name: string): Promise<void> {
     const describe = async () => ({
       url: location.href,
-      errors: window.uncaught,
       text: document.body.innerText,
       status: await window.quorumble?.status(),
       log: await window.quorumble?.log()

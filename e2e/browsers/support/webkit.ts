@@ -8,6 +8,7 @@ import { createInterface } from 'node:readline'
 import type { Readable } from 'node:stream'
 import { fileURLToPath } from 'node:url'
 import { browserProgram } from '#scripts/test/browserPrograms.mjs'
+import { readConsoleLine } from '../../support/pageErrors'
 import { scaleTimeout, waitFor, withinMs } from '../../support/wait'
 import { COMMAND_MS, SIZE_OF, type BrowserDriver, type LaunchOptions, type Size, type TabDriver } from './driver'
 import { XDisplay } from './xDisplay'
@@ -40,7 +41,8 @@ function connect(child: ChildProcess): Call {
     stream.on('data', (text: Buffer) => (output = (output + String(text)).slice(-MAX_OUTPUT_CHARS)))
   createInterface(child.stdio[3] as Readable).on('line', line => {
     const reply = JSON.parse(line)
-    waiting.get(reply.id)?.(reply)
+    if ('pageError' in reply) readConsoleLine(reply.pageError)
+    else waiting.get(reply.id)?.(reply)
   })
   const failAll = () => waiting.forEach(resolve => resolve({ error: `The window has exited. Its output:\n${output}` }))
   child.on('exit', failAll)

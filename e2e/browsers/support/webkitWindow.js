@@ -3,7 +3,8 @@
  * its sessions are always private and its window is wider than a phone.
  *
  * The only argument holds the options as JSON. Each line of the standard input is a call, `{ id, method, tab, args }`,
- * and gets a line `{ id, value }` or `{ id, error }` on file descriptor 3. The pages' consoles go to the standard output.
+ * and gets a line `{ id, value }` or `{ id, error }` on file descriptor 3. A page's error is a line `{ pageError }` there.
+ * The pages' consoles go to the standard output.
  */
 import Gio from 'gi://Gio'
 import GLib from 'gi://GLib'
@@ -45,7 +46,12 @@ function newTab() {
   view.get_settings().set_user_agent(userAgent)
   const frames = WebKit.UserContentInjectedFrames.ALL_FRAMES
   const script = WebKit.UserScript.new(initScript, frames, WebKit.UserScriptInjectionTime.START, null, null)
-  view.get_user_content_manager().add_script(script)
+  const content = view.get_user_content_manager()
+  content.add_script(script)
+  content.connect('script-message-received::pageError', (_content, message) =>
+    replies.put_string(`${JSON.stringify({ pageError: message.get_js_value().to_string() })}\n`, null)
+  )
+  content.register_script_message_handler('pageError')
   stack.add(view)
   bringToFront(view)
   return views.push(view) - 1
