@@ -53,15 +53,15 @@ export const RUN_NOTES = {
   signature: 'One bit of the signature on Fern’s vote changed on its way to Moth, so Moth does not count that vote.',
   block: 'Each of the five nodes has just sent its candidate for block #2.',
   hash: 'Any change to a block gives it an unrelated hash, so one node tries many variants to get the lowest.',
-  proposer: 'Fern is the leader of height 2, and the only node that has proposed a block.',
+  proposer: 'Otter is the leader of height 2, and the only node that has proposed a block.',
   validator: 'All five nodes are validators, and each has sent the others its vote for block #2.',
-  quorum: 'Otter is the first node to hold four of the five votes for block #2.',
+  quorum: 'Wren is the first node to hold four of the five votes for block #2.',
   validity:
     'Under the flawed rule, one node pays itself a thousand times the block reward, and its blocks still become final.',
-  finality: 'Fern is the first node to hold four commit votes, so it is the first to know that block #2 is final.',
+  finality: 'Moth is the first node to hold four commit votes, so it is the first to know that block #2 is final.',
 
   safety:
-    'Safety fails here, because two of four nodes are Byzantine. Moth and Fern are honest, but have finalised different blocks at height 5.',
+    'Safety fails here, because two of four nodes are Byzantine. Moth and Fern are honest, but have finalised different blocks at height 3.',
   partition:
     'Moth and Fern are cut off from the other three. Neither side has the four votes that block #3 needs, so finality halts.',
   'cap-theorem':
@@ -71,7 +71,7 @@ export const RUN_NOTES = {
   'quorum-intersection':
     'Wren is Byzantine and reaches both sides of a partition. Fern and Otter have finalised block #3. Moth cannot finalise a different one, because three of four votes would include one of theirs.',
   notarisation: 'All five nodes have seen a quorum of votes for block #2, but none has finalised it yet.',
-  certificate: 'Otter holds four signed votes for block #2, which together form a certificate.',
+  certificate: 'Wren holds four signed votes for block #2, which together form a certificate.',
   locking: 'Without a lock, honest nodes vote again and finalise two different blocks at one height.',
   equivocation: 'Fern has signed two blocks for height 2, and another node already has the evidence.',
   slashing: 'Fern signed two blocks at height 2 and has been excluded. Only the other four propose block #4.',
@@ -83,19 +83,20 @@ export const RUN_NOTES = {
   'crash-fault': 'Wren has crashed. The other four are a quorum, and have finalised block #3 without it.',
   'fault-threshold':
     'Four nodes tolerate one Byzantine node. Here Otter and Wren both stay silent, and block #3 never becomes final.',
-  timeout: 'Moth, the leader of height 3, has crashed. Otter waited 1.2 seconds and has just proposed instead.',
-  'view-change': 'The leader, Moth, has crashed. The others have finalised the block of the next in rank, Otter.',
+  timeout: 'Quartz, the leader of height 3, has crashed. Otter waited 1.2 seconds and has just proposed instead.',
+  'view-change': 'The leader, Quartz, has crashed. The others have finalised the block of the next in rank, Otter.',
   'message-complexity': 'Ten nodes each send a vote to nine others, which makes 90 messages in each voting phase.',
-  synchrony: 'The leader, Moth, is 0.4 seconds slow. That is within the timeout, so its block #3 still becomes final.',
+  synchrony:
+    'The leader, Quartz, is 0.4 seconds slow. That is within the timeout, so its block #3 still becomes final.',
   asynchrony:
-    'The leader, Moth, is running, but its messages are three seconds late. The others have finalised Otter’s block, exactly as they would if Moth had crashed.',
+    'The leader, Quartz, is running, but its messages are three seconds late. The others have finalised Otter’s block, exactly as they would if Quartz had crashed.',
   'partial-synchrony':
     'Two nodes’ messages were three seconds late until 12 s, and block #3 had to wait. The network has stabilised, and all five nodes have finalised it.',
   censorship:
     'Under the flawed rule, two of four validators never vote for one proposer’s blocks, and the chain halts.',
 
-  'leader-election': 'A lottery chose Fern to propose block #2, and has now chosen Moth for block #3.',
-  ticket: 'All five nodes proposed a block at height 2. Moth had the lowest ticket, so its block got the quorum.',
+  'leader-election': 'A lottery chose Otter to propose block #2, and has now chosen Quartz for block #3.',
+  ticket: 'All five nodes proposed a block at height 2. Otter had the lowest ticket, so its block got the quorum.',
   'random-beacon': 'The sound rule ranks proposers by the beacon, so trying many blocks no longer helps.',
   grinding: 'Under the flawed rule, one node tries many variants of each block and wins nearly every height.',
   'proof-of-work': 'Blocks are found at irregular times. The lab draws these at random instead of computing hashes.',
@@ -119,7 +120,7 @@ export const RUN_NOTES = {
 
   flp: 'Fern is only slow, but the others have received nothing from it for seconds. This uncertainty is what the proof exploits.',
   vrf: 'The flawed rule takes its randomness from a block’s hash, which the proposer can vary. The sound rule takes it from VRF outputs.',
-  fairness: 'Otter had the best ticket for block #1, but its block arrived after the timeout, so Wren’s became final.',
+  fairness: 'Wren had the best ticket for block #1, but its block arrived after the timeout, so Moth’s became final.',
   'sybil-attack':
     'Twenty miners have equal chances. Nothing in the run shows whether they belong to twenty people or to one.',
   'proof-of-stake':

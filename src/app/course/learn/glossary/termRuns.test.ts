@@ -70,7 +70,7 @@ const agreeing = (nodes: readonly string[], proposer: string) => Object.fromEntr
 
 /** The height that the lab shows at the linked moment, and what must be true then. */
 const CLAIMS: Partial<Record<TermId, [height: number, check: (run: Run) => void | Promise<void>]>> = {
-  consensus: [2, run => expect([run.proposers(2), run.final(2)]).toEqual([ALL, agreeing(ALL, 'Moth')])],
+  consensus: [2, run => expect([run.proposers(2), run.final(2)]).toEqual([ALL, agreeing(ALL, 'Otter')])],
   'state-machine-replication': [
     4,
     run => {
@@ -88,19 +88,19 @@ const CLAIMS: Partial<Record<TermId, [height: number, check: (run: Run) => void 
   fairness: [
     1,
     run => {
-      expect(run.blocksAt(1).find(({ rank }) => rank === 0)).toMatchObject({ proposer: 2 })
-      expect(run.final(1)).toEqual(agreeing(except('Otter'), 'Wren'))
+      expect(run.blocksAt(1).find(({ rank }) => rank === 0)).toMatchObject({ proposer: 3 })
+      expect(run.final(1)).toEqual(agreeing(except('Wren'), 'Moth'))
     }
   ],
   block: [2, run => expect([run.proposers(2), run.sent(VOTE, 2)]).toEqual([ALL, 0])],
-  proposer: [2, run => expect(run.blocksAt(2)).toMatchObject([{ proposer: 1, rank: 0 }])],
+  proposer: [2, run => expect(run.blocksAt(2)).toMatchObject([{ proposer: 2, rank: 0 }])],
   validator: [2, run => expect(run.sent(VOTE, 2)).toBe(20)],
-  quorum: [2, run => expect([run.notarised(2), run.node('Otter').votes.length]).toEqual([{ Otter: 'Moth' }, 4])],
-  finality: [2, run => expect([run.final(2), run.node('Fern').finalVotes.length]).toEqual([{ Fern: 'Moth' }, 4])],
+  quorum: [2, run => expect([run.notarised(2), run.node('Wren').votes.length]).toEqual([{ Wren: 'Otter' }, 4])],
+  finality: [2, run => expect([run.final(2), run.node('Moth').finalVotes.length]).toEqual([{ Moth: 'Otter' }, 4])],
   safety: [
-    5,
+    3,
     run => {
-      expect(run.final(5)).toMatchObject({ Moth: 'Otter', Fern: 'Fern' })
+      expect(run.final(3)).toMatchObject({ Moth: 'Otter', Fern: 'Fern' })
       expect(run.trace.broken).toMatchObject({ isFork: true, at: run.at })
     }
   ],
@@ -112,20 +112,20 @@ const CLAIMS: Partial<Record<TermId, [height: number, check: (run: Run) => void 
     }
   ],
   'byzantine-fault': [2, run => expect(run.proposers(2)).toEqual(['Fern', ...ALL])],
-  bft: [2, run => expect(run.final(2)).toMatchObject(agreeing(except('Fern'), 'Moth'))],
+  bft: [2, run => expect(run.final(2)).toMatchObject(agreeing(except('Fern'), 'Otter'))],
   'quorum-intersection': [
     3,
-    run => expect([run.final(3), run.trace.broken]).toEqual([agreeing(['Fern', 'Otter'], 'Fern'), null])
+    run => expect([run.final(3), run.trace.broken]).toEqual([agreeing(['Fern', 'Otter', 'Wren'], 'Otter'), null])
   ],
-  notarisation: [2, run => expect([run.notarised(2), run.final(2)]).toEqual([agreeing(ALL, 'Moth'), {}])],
-  certificate: [2, run => expect(run.node('Otter')).toMatchObject({ isNotarised: true, votes: { length: 4 } })],
+  notarisation: [2, run => expect([run.notarised(2), run.final(2)]).toEqual([agreeing(ALL, 'Otter'), {}])],
+  certificate: [2, run => expect(run.node('Wren')).toMatchObject({ isNotarised: true, votes: { length: 4 } })],
   equivocation: [2, run => expect([run.proposers(2), run.convicted]).toEqual([['Fern', ...ALL], ['Fern']])],
   slashing: [4, run => expect([run.proposers(4), run.convicted]).toEqual([except('Fern'), ['Fern']])],
-  'accountable-safety': [5, run => expect([run.trace.broken?.at, run.convicted]).toEqual([run.at, ['Otter', 'Wren']])],
-  liveness: [4, run => expect([run.final(3, 9000), run.final(3)]).toEqual([{}, agreeing(except('Wren'), 'Quartz')])],
+  'accountable-safety': [3, run => expect([run.trace.broken?.at, run.convicted]).toEqual([run.at, ['Otter', 'Wren']])],
+  liveness: [4, run => expect([run.final(3, 9000), run.final(3)]).toEqual([{}, agreeing(except('Wren'), 'Moth')])],
   'crash-fault': [
     3,
-    run => expect([run.node('Wren').isDown, run.final(3)]).toEqual([true, agreeing(except('Wren'), 'Quartz')])
+    run => expect([run.node('Wren').isDown, run.final(3)]).toEqual([true, agreeing(except('Wren'), 'Moth')])
   ],
   'fault-threshold': [3, run => expect([run.trace.room.quorum, run.final(3, RUN_MS)]).toEqual([3, {}])],
   timeout: [
@@ -137,26 +137,26 @@ const CLAIMS: Partial<Record<TermId, [height: number, check: (run: Run) => void 
   ],
   'view-change': [
     3,
-    run => expect([run.node('Moth').isDown, run.final(3)]).toEqual([true, agreeing(except('Moth'), 'Otter')])
+    run => expect([run.node('Quartz').isDown, run.final(3)]).toEqual([true, agreeing(except('Quartz'), 'Otter')])
   ],
   'message-complexity': [2, run => expect([run.sent(VOTE, 2), run.sent(FINAL_VOTE, 2, RUN_MS)]).toEqual([90, 90])],
-  synchrony: [3, run => expect(run.final(3)).toEqual(agreeing(except('Moth'), 'Moth'))],
+  synchrony: [3, run => expect(run.final(3)).toEqual(agreeing(except('Quartz'), 'Quartz'))],
   asynchrony: [
     3,
     async run => {
-      expect(run.blocksAt(3)[0]).toMatchObject({ proposer: 0, rank: 0 })
-      expect(run.final(3)).toEqual(agreeing(except('Moth'), 'Otter'))
-      const times = ({ trace }: Run) => [1, 2, 3, 4].map(node => trace.heights.get(3)!.final.get(node)!.at)
+      expect(run.blocksAt(3)[0]).toMatchObject({ proposer: 4, rank: 0 })
+      expect(run.final(3)).toEqual(agreeing(except('Quartz'), 'Otter'))
+      const times = ({ trace }: Run) => [0, 1, 2, 3].map(node => trace.heights.get(3)!.final.get(node)!.at)
       expect(times(run)).toEqual(times(await open('view-change')))
     }
   ],
-  'partial-synchrony': [4, run => expect([run.final(3, 12_000), run.final(3)]).toEqual([{}, agreeing(ALL, 'Quartz')])],
-  'leader-election': [3, run => expect([run.proposers(2), run.proposers(3)]).toEqual([['Fern'], ['Moth']])],
+  'partial-synchrony': [5, run => expect([run.final(3, 12_000), run.final(3)]).toEqual([{}, agreeing(ALL, 'Moth')])],
+  'leader-election': [3, run => expect([run.proposers(2), run.proposers(3)]).toEqual([['Otter'], ['Quartz']])],
   ticket: [
     2,
     run => {
-      expect(run.blocksAt(2).find(({ rank }) => rank === 0)).toMatchObject({ proposer: 0 })
-      expect([run.proposers(2), run.notarised(2)]).toEqual([ALL, agreeing(ALL, 'Moth')])
+      expect(run.blocksAt(2).find(({ rank }) => rank === 0)).toMatchObject({ proposer: 2 })
+      expect([run.proposers(2), run.notarised(2)]).toEqual([ALL, agreeing(ALL, 'Otter')])
     }
   ]
 }
@@ -169,6 +169,11 @@ describe('the runs of the glossary', () => {
     const run = await open(id)
     expect(run.shownHeight).toBe(height)
     await check(run)
+  })
+
+  it('runs the current rules in every example', () => {
+    const links = Object.values(TERM_RUNS).filter(href => href.includes('?r='))
+    expect(links.filter(href => parseLabLink(href.split('?')[1]!)!.script.rulesVersion !== undefined)).toEqual([])
   })
 
   it('shows BFT halted in the partition that the longest chain survives', async () => {
