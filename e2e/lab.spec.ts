@@ -189,7 +189,7 @@ describe('the lab', () => {
     })
   )
 
-  it('keeps the user’s faults after a reload, Back and another screen, and starts afresh from the Simulator tab', () =>
+  it('keeps the user’s faults after a reload, Back, another screen and the selected tab', () =>
     report('the lab in the history', async () => {
       const page = await visit('#/lab')
       const faults = page.getByRole('list', { name: 'Faults you have added' })
@@ -201,9 +201,8 @@ describe('the lab', () => {
       await page.getByRole('button', { name: 'Undo', exact: true }).waitFor()
       expect(await page.evaluate(() => history.length)).toBe(historyLength)
       await tab('Simulator').click()
-      await page.getByText('Split the network or crash a node').waitFor()
-      await page.goBack()
-      await faults.waitFor()
+      await page.getByRole('button', { name: 'Undo', exact: true }).waitFor()
+      expect(await page.evaluate(() => history.length)).toBe(historyLength)
       await tab('Write a protocol').click()
       await faults.waitFor({ state: 'detached' })
       await page.goBack()

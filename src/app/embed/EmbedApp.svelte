@@ -2,8 +2,8 @@
   import { tick } from 'svelte'
   import { LOAD_FAILURE_EVENT } from '#shared/workers/client'
   import { webAssemblyProblem } from '#shared/workers/webAssembly'
-  import BackToLesson from '../ui/BackToLesson.svelte'
   import ScreenBoundary from '../shell/ScreenBoundary.svelte'
+  import WayBack from '../ui/WayBack.svelte'
   import { t } from '../i18n'
   import { frameText as text } from '../i18n/lab/embed'
   import type { Session } from '../session/session.svelte'
@@ -95,7 +95,7 @@
     </div>
   {/if}
   {#if !isLab}
-    <BackToLesson />
+    <WayBack />
     <h1 tabindex="-1">{text.ownTab.heading}</h1>
     <p>{text.ownTab.text}</p>
     <div class="actions">

@@ -3,6 +3,8 @@
  * changing the URL would make the Back button step through the frame instead of the slides. This
  * router keeps the route and a history of its own in memory.
  */
+import { untrack } from 'svelte'
+import { CurrentWork } from '../session/navigation/currentWork.svelte'
 import { Router } from '../session/navigation/router.svelte'
 import { parseRoute } from '../session/navigation/routes'
 
@@ -15,7 +17,8 @@ export class FrameRouter extends Router {
   #earlier = $state.raw<readonly string[]>([])
 
   constructor() {
-    super()
+    // The frames of one page share their storage, so each keeps its work in memory.
+    super(new CurrentWork())
     this.followUrl()
   }
 
@@ -30,13 +33,14 @@ export class FrameRouter extends Router {
   }
 
   override go(hash: string): void {
-    if (hash === this.hash) return
+    if (this.returnToWork(hash, this.hash) || hash === this.hash) return
     this.#earlier = [...this.#earlier, this.hash].slice(-MAX_EARLIER_SCREENS)
-    this.#show(hash)
+    this.#show(this.work.resolve(hash))
   }
 
   override replace(hash: string): void {
     this.hash = hash
+    untrack(() => this.work.open(hash))
   }
 
   back(): void {
@@ -46,6 +50,7 @@ export class FrameRouter extends Router {
 
   #show(hash: string): void {
     this.hash = hash
+    this.work.open(hash)
     // The course is the only page of Learn that the embedded view shows, and the lab draws it there.
     this.route = parseRoute(hash === '#/learn' ? '#/lab/lessons' : hash)
   }

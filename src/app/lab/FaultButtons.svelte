@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { LabAction } from '#shared/lab/lab'
   import { labText } from '../i18n/lab/lab'
+  import { useApp } from '../session/appContext'
   import { nodeFaults, withFault, withoutSplitAt } from './faults'
   import type { Lab } from './labState.svelte'
   import { outageAt, partitionAt } from './moment'
@@ -10,12 +11,16 @@
   let {
     lab,
     offersSplit = true,
-    offersCrash = true
+    offersCrash = true,
+    offersEarlierRun = true
   }: {
     lab: Pick<Lab, 'script' | 'at' | 'setFaults' | 'canUndo' | 'canRedo' | 'undo' | 'redo'>
     offersSplit?: boolean
     offersCrash?: boolean
+    /** Whether to offer a run that a link has replaced, once there is nothing else to undo. */
+    offersEarlierRun?: boolean
   } = $props()
+  const { router } = useApp()
 
   const { script, at } = $derived(lab)
   const nodes = $derived(Array.from({ length: script.nodes }, (_, node) => node))
@@ -31,6 +36,10 @@
 
 {#if lab.canUndo}
   <button class="button extra" type="button" data-stepper onclick={() => lab.undo()}>{labText.undo}</button>
+{:else if offersEarlierRun && router.work.hasEarlierRun}
+  <button class="button extra" type="button" onclick={() => router.go(router.work.takeEarlierRun()!)}>
+    {labText.earlierRun}
+  </button>
 {/if}
 {#if lab.canRedo}
   <button class="button extra" type="button" data-stepper onclick={() => lab.redo()}>{labText.redo}</button>

@@ -153,6 +153,7 @@
   }
   small {
     color: var(--warn);
+    font-size: inherit;
     font-variant-numeric: tabular-nums;
   }
 </style>

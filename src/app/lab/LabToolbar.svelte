@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { MIN_PACE_MS } from '#shared/lab/lab'
+  import { MAX_ADDRESS_LENGTH } from '#shared/lab/labLink'
   import { formatChainLink, type SharedScript } from '#shared/lab/longestChainLink'
   import { labText } from '../i18n/lab/lab'
   import { useApp } from '../session/appContext'
@@ -40,11 +41,9 @@
     // BFT needs more time per block than longest chain does.
     const isTooFast = next !== 'chain' && script.pace !== undefined && script.pace < MIN_PACE_MS
     const paced = isTooFast ? { ...script, pace: MIN_PACE_MS } : script
-    const query = formatChainLink({
-      // Without a fault, a comparison has little to show.
-      ...(next === 'both' && script.acts.length === 0 ? examplePartition(paced) : { script: paced, at }),
-      ...(cast === null ? {} : { cast })
-    })
+    // Without a fault, a comparison has little to show.
+    const run = next === 'both' && script.acts.length === 0 ? examplePartition(paced) : { script: paced, at }
+    const query = formatChainLink({ ...run, ...(cast === null ? {} : { cast }) }, MAX_ADDRESS_LENGTH)
     router.go(query === null ? PATHS[next] : `${PATHS[next]}?${query}`)
   }
 </script>

@@ -32,7 +32,7 @@
   import ChangeSummary from './ChangeSummary.svelte'
   import { useApp } from '../session/appContext'
   import LabToolbar from './LabToolbar.svelte'
-  import { keepRunInAddress, latestRun, reportRunToFrame } from './runAddress.svelte'
+  import { keepRunInAddress, reportRunToFrame } from './runAddress.svelte'
   import ShareButtons from './ShareButtons.svelte'
   import RunOptions from './RunOptions.svelte'
   import './workspace.css'
@@ -43,7 +43,7 @@
    * shows the editor for a proposer rule from the start.
    */
   let { query, level, opensEditor }: { query: string; level: Level | null; opensEditor: boolean } = $props()
-  const { session } = useApp()
+  const { router, session } = useApp()
 
   const DEFAULT_SCRIPT: LabScript = { family: 'midnight', mode: 'lowestHash', nodes: 5, seed: 7, acts: [] }
   /**
@@ -114,9 +114,6 @@
   // The address of a run with hidden faults would give them away.
   if (hiddenFaults.length === 0) keepRunInAddress(lab, addressOfRun)
   reportRunToFrame(() => fullHash)
-  $effect(() => {
-    if (goal === null && fullHash !== null) latestRun.query = fullHash.split('?')[1]!
-  })
   $effect(() => startPlaybackLoop(lab))
 
   const addPartition = (left: number[]) =>
@@ -144,6 +141,8 @@
     await tick()
     document.querySelector<HTMLElement>('main h1')?.focus()
   }
+
+  $effect(() => (view === 'run' ? undefined : router.onReturnToWork(() => void closeComparison())))
 
   function onkey(event: KeyboardEvent) {
     if (handleUndoKey(event, lab)) return
@@ -198,7 +197,14 @@
       </button>
       <button class="button" type="button" onclick={() => compare('rules')}>{labText.compare}</button>
     </LabToolbar>
-    {#if showsOptions}<RunOptions {lab} {search} onwriterules={openEditor} />{/if}
+    {#if showsOptions}
+      <RunOptions
+        {lab}
+        {search}
+        onwriterules={openEditor}
+        onrestart={() => lab.change(DEFAULT_SCRIPT, DEFAULT_TIME_MS)}
+      />
+    {/if}
   {/if}
   <header class="lab-head">
     <div aria-live={lab.isPlaying ? 'off' : 'polite'}>
@@ -223,7 +229,12 @@
   </div>
   <TimeSlider playback={lab} valueText={narration.headline} hidesFuture={isLocked} />
   <PlaybackControls playback={lab} bind:stepBy inert={isLocked}>
-    <FaultButtons {lab} offersSplit={goal?.mayAdd.includes('split')} offersCrash={goal === null} />
+    <FaultButtons
+      {lab}
+      offersSplit={goal?.mayAdd.includes('split')}
+      offersCrash={goal === null}
+      offersEarlierRun={goal === null}
+    />
     {#if goal !== null && runHash !== null && !isPhone.current}<ShareButtons hash={runHash} />{/if}
   </PlaybackControls>
   {#if lab.script.acts.length > givenFaults.length || lab.previous !== null}

@@ -104,10 +104,19 @@ export function applyFaultKey(
   return slow === null ? add(nodeFaults(chosen.node, at)) : endFault(acts, slow, at)
 }
 
-/** Keeps only the faults that are still valid in a network with this many nodes. */
+/** The full list from which each shortened list of faults was made. */
+const fullLists = new WeakMap<readonly LabAction[], readonly LabAction[]>()
+
+/**
+ * Keeps only the faults that are valid in a network with this many nodes. The others return with their nodes, unless
+ * the faults have been changed in between.
+ */
 export function faultsForNodeCount(acts: readonly LabAction[], nodes: number): LabAction[] {
-  return acts.filter(act => {
+  const all = fullLists.get(acts) ?? acts
+  const valid = all.filter(act => {
     if ('message' in act) return act.message.from < nodes && act.message.to < nodes
     return act.do === 'split' ? act.left.length < nodes && act.left.every(node => node < nodes) : act.node < nodes
   })
+  fullLists.set(valid, all)
+  return valid
 }

@@ -12,6 +12,7 @@ import { narrateChange, type Change } from './changeNarration'
 import type { Moment } from './moment'
 import type { Narration } from './narration'
 import { Playback, type StepBy } from './playback.svelte'
+import { endsDuringRecovery } from './recovery'
 import { Trace } from './trace'
 
 /**
@@ -25,8 +26,8 @@ const MAX_STEP_PIECES = 4
 /** Scales a duration so that it covers the same number of blocks at any block interval. */
 const scaleToPace = (ms: number, { pace = DEFAULT_PACE_MS }: LabScript): number => (ms * pace) / DEFAULT_PACE_MS
 
-const settingsOf = ({ family, mode, nodes, seed, own, rulesVersion }: LabScript): string =>
-  JSON.stringify([family, mode, nodes, seed, own, rulesVersion])
+const settingsOf = ({ family, mode, nodes, seed, pace, own, rulesVersion }: LabScript): string =>
+  JSON.stringify([family, mode, nodes, seed, pace, own, rulesVersion])
 
 export class Lab extends Playback {
   /**
@@ -39,8 +40,10 @@ export class Lab extends Playback {
   previous = $state.raw<{ script: LabScript; trace: Trace } | null>(null)
   /** The user's last change, which is narrated until the time moves. */
   #change = $state.raw<Change | null>(null)
-  #redoStack = $state.raw<readonly (readonly LabAction[])[]>([])
-  #undoStack = $state.raw<readonly (readonly LabAction[])[]>([])
+  #redoStack = $state.raw<readonly LabScript[]>([])
+  #undoStack = $state.raw<readonly LabScript[]>([])
+  /** The script that is being simulated and will replace the one on screen. */
+  #pending = $state.raw<LabScript | null>(null)
   /** Increases whenever a run starts, so that results from a superseded run are ignored. */
   #generation = 0
   #runId = 0
@@ -60,6 +63,10 @@ export class Lab extends Playback {
     connection.onFailure(message => (this.failure = message))
   }
 
+  get isSimulating(): boolean {
+    return this.#pending !== null
+  }
+
   get canUndo(): boolean {
     return this.#undoStack.length > 0
   }
@@ -72,6 +79,11 @@ export class Lab extends Playback {
   async open(script: LabScript, at: number): Promise<void> {
     this.#undoStack = []
     this.#redoStack = []
+    await this.#replaceRun(script, at)
+  }
+
+  /** @returns false if the run could not be simulated */
+  async #replaceRun(script: LabScript, at: number): Promise<boolean> {
     this.previous = null
     this.chosen = null
     this.#change = null
@@ -79,6 +91,7 @@ export class Lab extends Playback {
     const isShown = await this.#start(script, at)
     if (isShown === true && trace !== null && settingsOf(shownScript!) !== settingsOf(script))
       this.#change = { kind: 'opened', before: { script: shownScript!, trace } }
+    return isShown !== false
   }
 
   protected override narrateShown(moment: Moment): Narration {
@@ -101,6 +114,7 @@ export class Lab extends Playback {
    */
   async #start(script: LabScript, at: number | null): Promise<boolean | null> {
     const generation = ++this.#generation
+    this.#pending = script
     try {
       const opened = await this.connection.api.openLab(
         scriptWithCastNames({ script: $state.snapshot<LabScript>(script), cast: this.cast })
@@ -119,9 +133,10 @@ export class Lab extends Playback {
         (at ?? this.at) + scaleToPace(this.preloadMs, script),
         trace.fingerprintAt
       )
-      while (trace.until < until)
-        if (!(await this.#fetchPiece(trace, id, generation, until)))
-          return generation === this.#generation ? false : null
+      while (trace.until < until || (trace.broken === null && endsDuringRecovery(script, trace))) {
+        const isFetched = await this.#fetchPiece(trace, id, generation, trace.until < until ? until : Infinity)
+        if (!isFetched) return generation === this.#generation ? false : null
+      }
       this.#runId = id
       this.failure = null
       this.script = script
@@ -134,6 +149,8 @@ export class Lab extends Playback {
       if (generation !== this.#generation) return null
       this.failure = messageOf(error)
       return false
+    } finally {
+      if (generation === this.#generation) this.#pending = null
     }
   }
 
@@ -194,16 +211,30 @@ export class Lab extends Playback {
     }
   }
 
-  // ---------------------------------------------------------------------------------------- faults
+  // --------------------------------------------------------------------------------------- changes
 
   /**
    * Replaces the faults and simulates the run again from the start. `script` changes immediately,
    * and the diagram follows when the new run has caught up.
    */
   async setFaults(acts: readonly LabAction[]): Promise<void> {
-    this.#undoStack = [...this.#undoStack, this.script.acts]
+    await this.#undoably(() => this.#rerun(acts, 'faults'))
+  }
+
+  /** Opens a run with other settings, as a change that can be undone. */
+  async change(script: LabScript, at = this.at): Promise<void> {
+    if (JSON.stringify(script) !== JSON.stringify(this.#latest))
+      await this.#undoably(() => this.#replaceRun(script, at))
+  }
+
+  get #latest(): LabScript {
+    return this.#pending ?? this.script
+  }
+
+  async #undoably(apply: () => Promise<boolean>): Promise<void> {
+    this.#undoStack = [...this.#undoStack, this.#latest]
     this.#redoStack = []
-    if (!(await this.#rerun(acts, 'faults'))) this.#undoStack = this.#undoStack.slice(0, -1)
+    if (!(await apply())) this.#undoStack = this.#undoStack.slice(0, -1)
   }
 
   /** @returns false if no run is open or the new run could not be simulated */
@@ -223,19 +254,25 @@ export class Lab extends Playback {
   }
 
   async undo(): Promise<void> {
-    const acts = this.#undoStack.at(-1)
-    if (acts === undefined) return
+    const script = this.#undoStack.at(-1)
+    if (script === undefined) return
     this.#undoStack = this.#undoStack.slice(0, -1)
-    this.#redoStack = [...this.#redoStack, this.script.acts]
-    await this.#rerun(acts, 'undone')
+    this.#redoStack = [...this.#redoStack, this.#latest]
+    await this.#returnTo(script, 'undone')
   }
 
   async redo(): Promise<void> {
-    const acts = this.#redoStack.at(-1)
-    if (acts === undefined) return
+    const script = this.#redoStack.at(-1)
+    if (script === undefined) return
     this.#redoStack = this.#redoStack.slice(0, -1)
-    this.#undoStack = [...this.#undoStack, this.script.acts]
-    await this.#rerun(acts, 'redone')
+    this.#undoStack = [...this.#undoStack, this.#latest]
+    await this.#returnTo(script, 'redone')
+  }
+
+  /** Only runs that differ in nothing but their faults can be compared. */
+  #returnTo(script: LabScript, kind: Change['kind']): Promise<boolean> {
+    const hasSameSettings = settingsOf(script) === settingsOf(this.script)
+    return hasSameSettings ? this.#rerun(script.acts, kind) : this.#replaceRun(script, this.at)
   }
 
   close(): void {

@@ -1,12 +1,10 @@
+import { untrack } from 'svelte'
 import { useFrame } from '../session/navigation/frameContext'
 import { useApp } from '../session/appContext'
 import type { Lab } from './labState.svelte'
 
 /** How long the time must rest before the address follows it. Browsers limit history updates. */
 const REST_MS = 400
-
-/** The query of the simulator's latest run outside a level, which a return to the lab continues. */
-export const latestRun = { query: '' }
 
 /**
  * Writes the run into the current history entry once the user has changed it, so that it survives
@@ -17,11 +15,15 @@ export function keepRunInAddress(lab: Pick<Lab, 'script'>, hashOf: () => string 
   const { router } = useApp()
   let written: { hash: string; script: Lab['script'] } | null = null
   let writtenAt = -Infinity
+  let latestScript: Lab['script'] | null = null
   $effect(() => {
     const hash = hashOf()
     const { script } = lab
     if (hash === null) return undefined
     written ??= { hash, script }
+    // The address may have to wait, and the user may leave before then.
+    if (script !== (latestScript ?? script)) untrack(() => router.work.change(hash))
+    latestScript = script
     if (hash === written.hash) return undefined
     const write = (): void => {
       written = { hash, script }

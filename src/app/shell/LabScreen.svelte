@@ -7,9 +7,8 @@
   import type { Route } from '../session/navigation/routes'
   import Workspace from '../lab/Workspace.svelte'
   import AvatarProvider from '../lab/AvatarProvider.svelte'
-  import BackToLesson from '../ui/BackToLesson.svelte'
+  import WayBack from '../ui/WayBack.svelte'
   import { parseLabPath } from '../lab/labRoutes'
-  import { latestRun } from '../lab/runAddress.svelte'
   import RoomReplay from '../lab/roomReplay/RoomReplay.svelte'
 
   /**
@@ -18,7 +17,7 @@
    */
   let { route }: { route: Extract<Route, { screen: 'lab' }> } = $props()
 
-  const { router, session } = useApp()
+  const { session } = useApp()
   // When the user navigates away, `route` changes before this screen is destroyed. Keep showing the
   // last lab route until then.
   let lastLabRoute = untrack(() => route)
@@ -27,17 +26,7 @@
     return lastLabRoute
   })
   const page = $derived(parseLabPath(shownRoute.path))
-  let wasInSimulator = false
-  /** The simulator's plain address continues the latest run. From within the simulator, it starts a new one. */
-  const query = $derived.by(() => {
-    const isSimulator = page.show === 'run'
-    const resumes = isSimulator && !wasInSimulator && shownRoute.query === ''
-    wasInSimulator = isSimulator
-    return resumes ? latestRun.query : shownRoute.query
-  })
-  $effect(() => {
-    if (query !== shownRoute.query) router.replace(`#/lab?${query}`)
-  })
+  const query = $derived(shownRoute.query)
 
   // The front page's simulation is out of sight, and would slow down the lab's.
   $effect(() => {
@@ -57,7 +46,7 @@
   {/await}
 {/snippet}
 
-{#if !['lesson', 'lessons', 'levels'].includes(page.show)}<BackToLesson />{/if}
+{#if !['lesson', 'lessons', 'levels'].includes(page.show)}<WayBack />{/if}
 <AvatarProvider faces={parseLabLink(query)?.cast?.places}>
   {#if page.show === 'workbench'}
     {@render lazy(import('../workbench/WorkbenchScreen.svelte'), { id: page.id, bugId: page.bugId })}

@@ -5,6 +5,7 @@
   import { testnetText as text } from '../i18n/node/testnet'
   import { useApp } from '../session/appContext'
   import { repairHash } from '../session/navigation/repairHash'
+  import { TAB_HREFS } from '../session/navigation/sections'
   import Dialog from '../ui/Dialog.svelte'
   import { describeRules } from '../ui/familyText'
   import { FIRST_HOUR_QUERY } from '../session/navigation/firstHourQuery'
@@ -21,7 +22,7 @@
   let isChoosing = $state(false)
   let toRemove = $state.raw<TestnetPlan | null>(null)
   let heading: HTMLElement
-  const endsFirstHour = repairHash(location.hash).query === FIRST_HOUR_QUERY
+  let endsFirstHour = $derived((void router.route, repairHash(location.hash).query === FIRST_HOUR_QUERY))
   queueMicrotask(() => (testnet = openTestnet(session)))
 
   /** Runs an operation that removes the focused button, and moves the focus to the heading. */
@@ -33,6 +34,12 @@
     await operation
   }
   const start = (choice: TestnetChoice) => run(testnet!.create(choice))
+
+  function closeGuide() {
+    router.replace(TAB_HREFS.testnet)
+    endsFirstHour = false
+    heading.focus()
+  }
 
   async function leave(net: Testnet) {
     const hadRoom = session.settings.beforeTestnet?.wasNode === true
@@ -50,6 +57,7 @@
       plan={net.plan}
       finalHeight={finalHeightOf(net.rows)}
       onstart={net.task === null ? () => start(DEFAULT_TESTNET) : null}
+      onclose={closeGuide}
     />
   {/if}
   {#if net.problem !== ''}<p class="card error" role="alert">{net.problem}</p>{/if}

@@ -22,9 +22,9 @@ export const withBftRules = (script: ChainScript): SharedScript => ({
 })
 
 /** @returns null if the run does not fit in a link */
-export function formatChainLink(link: ChainLink): string | null {
+export function formatChainLink(link: ChainLink, maxLength = MAX_LINK_LENGTH): string | null {
   const { power } = link.script
-  return formatLabLink(link, MAX_LINK_LENGTH, power && [`h=${power.join('-')}`])
+  return formatLabLink(link, maxLength, power && [`h=${power.join('-')}`])
 }
 
 /**

@@ -3,7 +3,7 @@
   import FailedPart from '../../ui/FailedPart.svelte'
   import { learnText } from '../../i18n/learn/learn'
   import type { Route } from '../../session/navigation/routes'
-  import BackToLesson from '../../ui/BackToLesson.svelte'
+  import WayBack from '../../ui/WayBack.svelte'
 
   /** The Learn section: the course, the four pages of the reference, and the page for teachers. */
   let { route }: { route: Extract<Route, { screen: 'learn' }> } = $props()
@@ -23,7 +23,7 @@
 {#if route.screen === 'learn'}
   <div class="learn stack far">
     {#if page !== 'course' && page !== 'teach'}
-      <BackToLesson />
+      <WayBack />
       <header class="flow apart">
         <h1 tabindex="-1">{learnText.pages[page]}</h1>
         <nav class="flow" aria-labelledby="learn-more">

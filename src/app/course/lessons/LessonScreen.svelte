@@ -5,7 +5,7 @@
   import { outlineText } from '#app/i18n/course/outline'
   import { embedText } from '#app/i18n/lab/embed'
   import EmbedButton from '../../lab/embedding/EmbedButton.svelte'
-  import { leaveLesson } from '../../ui/BackToLesson.svelte'
+  import { leaveLesson } from '../../ui/WayBack.svelte'
   import { saveLatestLesson } from '../../session/progress/courseProgress'
   import LessonBody from './LessonBody.svelte'
   import { loadLesson } from './loadLesson'

@@ -22,6 +22,7 @@ export const handText = {
       ? 'Other memes were nearer to every listener. Aim ahead of a crowd, where no rival goes.'
       : `Your meme was the nearest for ${plural(love, 'listener')}, and the second nearest for ${like}.`,
   loading: 'Loading the other players. Your meme lands in a moment.',
+  resuming: 'Returning to your match …',
   invitation: 'Tap anywhere to start',
   map: 'Map of tastes',
   placeMeme: 'Place your meme',
@@ -47,5 +48,6 @@ export const handText = {
   toScript: 'Let a script do this',
   toAgent: 'Write an agent',
   again: 'Play again',
-  retry: 'Start again'
+  restart: 'Start a new match',
+  retry: 'Try again'
 }

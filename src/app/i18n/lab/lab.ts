@@ -94,12 +94,17 @@ export const labText = {
   tooLong: 'This run has too many faults to fit in a link. Undo some of them.',
   undo: 'Undo',
   redo: 'Redo',
+  earlierRun: 'My earlier run',
   split: 'Split',
   join: 'Reconnect',
   crash: 'Crash a node',
   shortCrash: 'Crash',
   compare: 'Compare rules',
   newSeed: 'New random seed',
+  newRun: 'New run',
+  olderRules: (version: number) =>
+    `This run came from a link that uses version ${version} of the rules. “New run” uses the current version.`,
+  digestPending: 'still being computed',
   nodes: 'Nodes',
   digest: 'Fingerprint of this run',
   digestNote:

@@ -136,6 +136,7 @@ export const splitGuideText = {
     rejoin: 'The nodes are connected again. They keep every final block, and now vote on how the chain continues.',
     done: 'As in lesson 5.2, no final block was undone, and one chain continues. That completes the first hour.'
   },
+  close: 'Close the guide',
   toCourse: 'See the whole course'
 }
 

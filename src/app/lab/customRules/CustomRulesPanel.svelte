@@ -47,7 +47,7 @@
       const opened = await lab.connection.api.openLab(scriptWithCastNames({ script, cast: lab.cast }))
       if (opened.ok) {
         await lab.connection.api.closeLab(opened.value.id)
-        await lab.open(script, lab.at)
+        await lab.change(script)
         draft.setRunning(lab.script.own?.text ?? '')
       } else
         rejection = {
@@ -61,7 +61,7 @@
   }
 
   async function remove() {
-    await lab.open({ ...lab.script, own: undefined }, lab.at)
+    await lab.change({ ...lab.script, own: undefined })
     draft.setRunning(lab.script.own?.text ?? '')
   }
 

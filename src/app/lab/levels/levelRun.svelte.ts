@@ -2,6 +2,7 @@
 import { untrack } from 'svelte'
 import type { LabScript } from '#shared/lab/lab'
 import { levelText } from '#app/i18n/lab/levels'
+import { loadWork, saveWork } from '#app/session/drafts/tabWork'
 import { endFault, slowdownAt } from '../faults'
 import type { Lab } from '../labState.svelte'
 import type { Trace } from '../trace'
@@ -11,7 +12,7 @@ import type { verdictOf } from './levelVerdict'
 import { classifyFaults, countMoves } from './moves'
 
 /** The predictions by level. They outlast the screen, so that a user who returns is not asked again. */
-const guesses = $state<Partial<Record<Level['name'], number>>>({})
+const guesses = $state(loadWork('predictions'))
 
 /** Create it while a component initialises, because it registers effects. */
 export class LevelRun {
@@ -116,11 +117,13 @@ export class LevelRun {
 
   /** The index of the answer that the user predicted. */
   get guess(): number | null {
-    return guesses[this.level.name] ?? null
+    const guess = guesses[this.level.name]
+    return typeof guess === 'number' ? guess : null
   }
 
   predict(index: number): void {
     guesses[this.level.name] = index
+    saveWork('predictions', $state.snapshot(guesses))
   }
 
   get submittedNode(): number | null {

@@ -1,10 +1,11 @@
 <script lang="ts">
-  import { DEFAULT_PACE_MS, MAX_LAB_NODES, MIN_LAB_NODES, MIN_PACE_MS } from '#shared/lab/lab'
+  import { DEFAULT_PACE_MS, MIN_PACE_MS } from '#shared/lab/lab'
   import { MAX_HASH_POWER, MIN_CHAIN_PACE_MS } from '#shared/lab/longestChain'
   import { labText } from '#app/i18n/lab/lab'
   import { chainText } from '#app/i18n/lab/longestChain'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { faultsForNodeCount } from '../faults'
+  import NodeCountField from '../NodeCountField.svelte'
   import type { ChainLab } from './chainLab.svelte'
   import { powerShares } from './chainStats'
 
@@ -38,11 +39,9 @@
     await lab.change({ ...script, pace: next, acts }, scale(lab.at))
   }
 
-  async function resize(input: HTMLInputElement) {
-    const nodes = Math.max(MIN_LAB_NODES, Math.min(MAX_LAB_NODES, Math.round(Number(input.value))))
+  async function resize(nodes: number) {
     const acts = faultsForNodeCount(script.acts, nodes)
     await lab.change({ ...script, nodes, acts, ...(script.power === undefined ? {} : { power: powerFor(nodes) }) })
-    input.value = String(script.nodes)
   }
 
   function makeEqual() {
@@ -60,16 +59,7 @@
         {#each paces as ms (ms)}<option value={ms}>{chainText.seconds(ms)}</option>{/each}
       </select>
     </label>
-    <label class="flow">
-      {labText.nodes}
-      <input
-        type="number"
-        min={MIN_LAB_NODES}
-        max={MAX_LAB_NODES}
-        value={script.nodes}
-        onchange={event => resize(event.currentTarget)}
-      />
-    </label>
+    <NodeCountField nodes={script.nodes} onresize={resize} />
     <button class="button" type="button" onclick={reseed}>{labText.newSeed}</button>
     {#if script.power !== undefined}<button class="button" type="button" onclick={makeEqual}>{text.equal}</button>{/if}
   </div>
@@ -94,7 +84,12 @@
     </div>
   </fieldset>
   <p class="muted small">
-    {#if lab.withBft}{text.bftVotes}{:else}{labText.digest}: <b>{lab.runs!.fingerprint}</b>. {labText.digestNote}{/if}
+    {#if lab.withBft}
+      {text.bftVotes}
+    {:else}
+      {labText.digest}: {#if lab.isSimulating}{labText.digestPending}{:else}<b>{lab.runs!.fingerprint}</b>{/if}.
+      {labText.digestNote}
+    {/if}
   </p>
 </section>
 
@@ -102,8 +97,7 @@
   .top {
     column-gap: var(--gap-4);
   }
-  select,
-  input[type='number'] {
+  select {
     width: 6rem;
   }
   .powers {

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onDestroy, tick, untrack } from 'svelte'
   import { DEFAULT_PACE_MS } from '#shared/lab/lab'
+  import { MAX_ADDRESS_LENGTH, MAX_LINK_LENGTH } from '#shared/lab/labLink'
   import { affectsLongestChain } from '#shared/lab/longestChain'
   import { formatChainLink, parseChainLink } from '#shared/lab/longestChainLink'
   import { labText } from '#app/i18n/lab/lab'
@@ -70,14 +71,18 @@
   const nameOf = (node: number) => lab.trace!.names[node] ?? ''
   const ignored = $derived(lab.trace?.script.acts.filter(act => !affectsLongestChain(act)) ?? [])
 
-  /** The address of the run as it is now, or null if it does not fit into a link. */
-  const runHash = $derived.by(() => {
+  /** Returns the address of the run as it is now, or null if it is longer than `maxLength`. */
+  function hashOfRun(maxLength: number): string | null {
     if (lab.trace === null) return null
-    const link = formatChainLink({ script: lab.script, at: lab.at, ...(lab.cast === null ? {} : { cast: lab.cast }) })
-    return link === null ? null : `#/lab/longest-chain${withBft ? '/both' : ''}?${link}`
-  })
-  keepRunInAddress(lab, () => runHash)
-  reportRunToFrame(() => runHash)
+    const link = { script: lab.script, at: lab.at, ...(lab.cast === null ? {} : { cast: lab.cast }) }
+    const linkQuery = formatChainLink(link, maxLength)
+    return linkQuery === null ? null : `#/lab/longest-chain${withBft ? '/both' : ''}?${linkQuery}`
+  }
+  const runHash = $derived(hashOfRun(MAX_LINK_LENGTH))
+  /** A run that is too long to share still fits into the browser's own address. */
+  const fullHash = $derived(runHash ?? hashOfRun(MAX_ADDRESS_LENGTH))
+  keepRunInAddress(lab, () => fullHash)
+  reportRunToFrame(() => fullHash)
   $effect(() => startPlaybackLoop(lab))
 
   let panel = $state<HTMLElement>()

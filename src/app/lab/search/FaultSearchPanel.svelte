@@ -28,7 +28,7 @@
   async function show() {
     const { script, at } = search.found!
     search.found = null
-    await lab.open(script, at)
+    await lab.change(script, at)
   }
 </script>
 

@@ -76,7 +76,7 @@
   at={lab.at}
   onseek={time => lab.seek(time)}
   onopen={script => {
-    void lab.open(script, lab.at)
+    void lab.change(script)
     onclose()
   }}
 />

@@ -3,6 +3,7 @@ import { digestHorizonMs, PIECE_MS } from '#shared/lab/lab'
 import { messageOf } from '#shared/text/errorMessage'
 import { scriptWithCastNames } from '#shared/lab/labLink'
 import type { Lab } from '../labState.svelte'
+import { recoveryHorizonMs } from '../recovery'
 import { simulateUntil } from '../sideBySide'
 import { effectOf } from './effect'
 import type { Effect } from './effect'
@@ -17,7 +18,8 @@ export function trackLastChange(getLab: () => Lab, { matchesLength = false } = {
   function isTooShort(lab: Lab): boolean {
     // A trace grows in place, so only its version tells the caller's effect to run again.
     if (matchesLength && lab.version === 0) return false
-    const needed = matchesLength ? Infinity : digestHorizonMs(lab.shownScript!) + PIECE_MS
+    const script = lab.shownScript!
+    const needed = matchesLength ? Infinity : Math.max(digestHorizonMs(script), recoveryHorizonMs(script)) + PIECE_MS
     return lab.previous !== null && lab.previous.trace.until < Math.min(lab.trace!.until, needed)
   }
 
@@ -35,7 +37,8 @@ export function trackLastChange(getLab: () => Lab, { matchesLength = false } = {
 
   const measured = $derived.by(() => {
     const lab = getLab()
-    if (lab.previous === null || isTooShort(lab)) return null
+    // While a change is being simulated, both traces still belong to the change before it.
+    if (lab.previous === null || lab.isSimulating || isTooShort(lab)) return null
     return effectOf(
       { before: lab.previous, now: { script: lab.shownScript!, trace: lab.trace! } },
       untrack(() => lab.at)

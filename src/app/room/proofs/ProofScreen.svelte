@@ -19,7 +19,7 @@
   import CopyButton from '../../ui/CopyButton.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
   import DisclosureList from '../../ui/DisclosureList.svelte'
-  import BackToLesson from '../../ui/BackToLesson.svelte'
+  import WayBack from '../../ui/WayBack.svelte'
   import MessageText from '../transactions/MessageText.svelte'
   import ProofBacking from './ProofBacking.svelte'
   import ProofOutline from './ProofOutline.svelte'
@@ -229,7 +229,7 @@
   }}
 />
 
-<BackToLesson />
+<WayBack />
 <h1 tabindex="-1">{proofText.heading}</h1>
 {#if report === null || file === null}
   <p class="lead">{proofText.intro}</p>

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { CurrentWork } from './currentWork.svelte'
 import { Router } from './router.svelte'
 
 /** Fakes the parts of the browser's history and scrolling that the router uses. */
@@ -14,7 +15,10 @@ class FakeBrowser {
     vi.stubGlobal('location', this.location)
     const history = {
       scrollRestoration: 'auto',
-      replaceState: (state: unknown) => (this.entries[this.index]!.state = state)
+      replaceState: (state: unknown, _title: string, hash = this.location.hash) => {
+        this.entries[this.index] = { state, hash }
+        this.location.hash = hash
+      }
     }
     vi.stubGlobal('history', Object.defineProperty(history, 'state', { get: () => this.entries[this.index]!.state }))
     vi.stubGlobal('scrollY', 0)
@@ -66,6 +70,26 @@ describe('Router', () => {
     expect([router.route.screen, scrollY, router.screenState]).toEqual(['chain', 1200, { typed: 'moth' }])
     stop()
     expect(browser.listeners.size).toBe(0)
+  })
+
+  it('continues a screen’s work at its plain address, but shows an earlier entry as it was', () => {
+    const browser = new FakeBrowser()
+    const router = new Router(new CurrentWork())
+    router.start(() => undefined)
+    for (const hash of ['#/lab', '#/lab/longest-chain?s=1', '#/learn', '#/lab']) browser.go(hash)
+    expect(router.route).toEqual({ screen: 'lab', path: 'longest-chain', query: 's=1' })
+    for (let steps = 0; steps < 3; steps++) browser.back()
+    expect(router.route).toEqual({ screen: 'lab', path: '', query: '' })
+  })
+
+  it('knows how far back the previous tab lies', () => {
+    const browser = new FakeBrowser()
+    const router = new Router(new CurrentWork())
+    router.start(() => undefined)
+    for (const term of ['quorum', 'fork']) browser.go(`#/learn/glossary/${term}`)
+    expect(router.origin).toEqual({ tab: 'blocks', steps: 2 })
+    browser.back()
+    expect(router.origin).toEqual({ tab: 'blocks', steps: 1 })
   })
 
   it('restores the scroll position once a lazily loaded screen is tall enough', () => {

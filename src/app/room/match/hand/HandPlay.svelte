@@ -13,11 +13,12 @@
   import { saveMatch } from '../saveMatch'
   import { rankOf, scoresAfter } from '../turnFacts'
   import { adviceFor } from './adviceFor'
+  import { loadHandGame, newHandGame, type HandGame } from './handGame'
   import { HandMatch, PLAYER } from './handMatch.svelte'
   import SquarePicker from './SquarePicker.svelte'
 
   /** A match that the user plays by tapping the map. It teaches one rule in each of its first turns. */
-  let play = $state.raw(new HandMatch())
+  let play = $state.raw(new HandMatch(loadHandGame()))
   onMount(() => () => play.close())
 
   const names = $derived(play.entrants.map(matchText.nameOf))
@@ -34,18 +35,21 @@
     return () => cancelAnimationFrame(frame)
   }
 
-  function restart() {
+  function open(game: HandGame) {
     play.close()
-    play = new HandMatch()
+    play = new HandMatch(game)
     document.querySelector('h1')?.focus()
   }
+  const restart = () => open(newHandGame())
 </script>
 
 <div class="hand">
   <div class="advice">
     {#if play.failure !== null}
       <p class="error" role="alert">{play.failure}</p>
-      <button class="button" type="button" onclick={restart}>{text.retry}</button>
+      <button class="button" type="button" onclick={() => open(loadHandGame())}>{text.retry}</button>
+    {:else if play.isResuming}
+      <p role="status">{text.resuming}</p>
     {:else if play.results === null}
       <p role="status">{isWaiting ? text.loading : adviceFor(play.turns, names, PLAYER, play.ally)}</p>
     {:else}
@@ -67,7 +71,7 @@
             </button>
           </div>
         </section>
-      {:else if play.failure === null}
+      {:else if play.failure === null && !play.isResuming}
         <SquarePicker listeners={turn?.listeners ?? []} pending={play.pending} onpick={square => play.place(square)} />
         {#if turn === undefined && play.pending === null}<p class="invitation">{text.invitation}</p>{/if}
       {/if}
@@ -99,6 +103,9 @@
     <p class="flow small">
       <a href={TAB_HREFS.agent}>{text.toAgent}</a>
       <a href={SAVED_MATCH_HREF}>{matchText.open}</a>
+      {#if play.results === null && (turn !== undefined || play.failure !== null)}
+        <button class="link" type="button" onclick={restart}>{text.restart}</button>
+      {/if}
     </p>
   </div>
 </div>

@@ -1,18 +1,18 @@
 /** One seed of a match in which a person moves, turn by turn, against the house agents. */
 import type { Square } from '#agent/script/tasteMap'
 import type { Entrant } from '#shared/contest/contest'
-import type { MatchResults, MatchTurn } from '#shared/match/match'
+import type { HandMove, MatchResults, MatchTurn } from '#shared/match/match'
 import { DEFAULT_MATCH } from '#shared/match/rules'
 import { messageOf } from '#shared/text/errorMessage'
 import { openMatchWorker } from '#shared/workers/matchWorker'
 import { matchText } from '#app/i18n/agent/match'
 import { fetchHouseField } from '../houseField'
 import { MatchLane } from '../matchLane'
+import { saveHandGame, type HandGame } from './handGame'
 
 /** The person's index among the entrants. */
 export const PLAYER = 0
 const PLAYER_ENTRANT: Entrant = { kind: 'hand', name: 'player', program: { toml: '', script: null } }
-const SEED_COUNT = 1_000_000
 
 export class HandMatch {
   /** Empty until the house agents have arrived. */
@@ -26,22 +26,34 @@ export class HandMatch {
   /** Set after the last turn. */
   results = $state.raw<MatchResults | null>(null)
   failure = $state<string | null>(null)
-  readonly #settings = { ...DEFAULT_MATCH, seeds: 1, firstSeed: 1 + Math.floor(Math.random() * SEED_COUNT) }
+  /** Whether the moves of a continued match are still being played again. */
+  isResuming = $state(false)
+  #game: HandGame
+  readonly #settings: MatchResults['settings']
   readonly #lane = new MatchLane(openMatchWorker())
-  readonly #begun = this.#begin()
+  readonly #begun: Promise<void>
+
+  /** Plays the game's moves again, and saves every further one. */
+  constructor(game: HandGame) {
+    this.#game = game
+    this.#settings = { ...DEFAULT_MATCH, seeds: 1, firstSeed: game.seed }
+    this.isResuming = game.moves.length > 0
+    this.ally = game.moves.at(-1)?.ally ?? null
+    saveHandGame(game)
+    this.#begun = this.#begin().finally(() => (this.isResuming = false))
+  }
 
   /** A move that is made before the worker is ready waits for it. One that is made during another is ignored. */
   async place(square: Square): Promise<void> {
-    if (this.pending !== null || this.results !== null) return
+    if (this.pending !== null || this.isResuming || this.results !== null) return
     this.pending = square
     await this.#begun
     try {
-      if (this.failure !== null) return
-      const { turn, result } = await this.#lane.call(api => api.playTurn({ square, ally: this.ally }))
-      this.turns = [...this.turns, turn]
-      if (result === null) return
-      this.results = { settings: this.#settings, entrants: this.entrants, refused: [], seeds: [result] }
-      this.close()
+      if (this.failure !== null || !this.#lane.isOpen) return
+      const move = { square, ally: this.ally }
+      this.#game = { ...this.#game, moves: [...this.#game.moves, move] }
+      saveHandGame(this.#game)
+      await this.#play([move])
     } catch (error) {
       this.failure = matchText.workerFailed(messageOf(error))
     } finally {
@@ -51,6 +63,19 @@ export class HandMatch {
 
   close(): void {
     this.#lane.close()
+  }
+
+  /** Shows the turns only after the last, so that a continued match does not race through them. */
+  async #play(moves: readonly HandMove[]): Promise<void> {
+    const turns = [...this.turns]
+    for (const move of moves) {
+      const { turn, result } = await this.#lane.call(api => api.playTurn(move))
+      turns.push(turn)
+      if (result === null) continue
+      this.results = { settings: this.#settings, entrants: this.entrants, refused: [], seeds: [result] }
+      this.close()
+    }
+    this.turns = turns
   }
 
   async #begin(): Promise<void> {
@@ -63,6 +88,7 @@ export class HandMatch {
     const { firstSeed: seed, blocks } = this.#settings
     try {
       await this.#lane.call(api => api.beginByHand({ entrants: this.entrants, seed, blocks, records: true }))
+      await this.#play(this.#game.moves)
       this.isReady = true
     } catch (error) {
       this.failure = matchText.workerFailed(messageOf(error))
