@@ -98,3 +98,28 @@ it('a second tab asks for a name, and a locked one can watch the room without an
   await press(second, 'Unlock and join')
   await waitForStatus(second, 'the unlocked agent', each => each.name === 'Grace', TIMEOUT_MS)
 })
+
+it('a node file replaces a key only after asking, and takes effect even if the user then goes Back', async () => {
+  const { url } = await openRoom()
+  const laptop = await joinTab(await newBrowser(), url, 'unseen')
+  const desktop = await joinTab(await newBrowser(), url)
+  const [first, second] = [await status(laptop), await status(desktop)]
+  await followsBlocks(laptop)
+  const bytes = await laptop.evaluate(async () => {
+    const file = await window.quorumble!.exportNode({ withKey: true })
+    if (!file.ok) throw new Error(file.message)
+    return [...file.value]
+  })
+  await laptop.close()
+
+  await showScreen(desktop, '#/node?open=storage')
+  await press(desktop, /^Import a node$/)
+  const file = { name: 'laptop.node', mimeType: 'application/octet-stream', buffer: Buffer.from(bytes) }
+  await desktop.getByLabel('The exported file').setInputFiles(file)
+  await press(desktop, 'Check and import')
+  expect(await savedKey(desktop, /^Save .+’s key$/)).toContain(second.agentId)
+  await press(desktop, 'Replace the key')
+  await desktop.getByRole('button', { name: 'Continue as this node' }).waitFor()
+  await desktop.goBack()
+  await waitForStatus(desktop, 'the imported agent', each => each.agentId === first.agentId, TIMEOUT_MS)
+})
