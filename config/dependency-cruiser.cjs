@@ -321,9 +321,9 @@ module.exports = {
     ),
     ...layer(
       'workbench',
-      'The workbench is separate from the node. It may import only its shared files, the parser, and the event queue and random numbers of the simulator.',
+      'The workbench is separate from the node. It may import only its shared files, the parser, the edit distance, and the event queue and random numbers of the simulator.',
       { path: '^src/workbench/' },
-      { to: [...WORKBENCH, '^src/sim/engine/(eventQueue|random)[.]ts$', ...npm('acorn/', 'acorn-walk/')] }
+      { to: [...WORKBENCH, '^src/sim/engine/(eventQueue|random)[.]ts$', ...npm('acorn/', 'acorn-walk/', 'leven/')] }
     ),
     ...layer(
       'platform-browser',

@@ -1,12 +1,14 @@
 /** Names the function in QuickJS's message "not a function", which has only the place of the call. */
 import { parseExpressionAt } from 'acorn'
-import { closestName } from '#shared/text/closestName'
+import editDistance from 'leven'
 import { moduleFunctionOf, type Script } from './module'
 
 /** The methods of `node`. See guest.ts. */
 const NODE_METHODS = ['send', 'broadcast', 'setTimer', 'clearTimer', 'nextValue', 'decide', 'random', 'sign', 'verify']
 const BUILT_INS = [Array.prototype, Map.prototype, Set.prototype, String.prototype, Array, Object, Math, JSON]
 
+/** A name that needs more edits than this, or than half of its letters, is no longer a likely typing mistake. */
+const MAX_EDITS = 2
 /** A longer name is cut. It also keeps the pattern fast on a file that is one long line. */
 const MAX_CALLEE_LENGTH = 80
 /** Matches the end of `node.state.votes.add` or of `handlers[message.type]`. */
@@ -36,6 +38,12 @@ function calleeOf(stack: string, scripts: readonly Script[]): string | undefined
   const before = Array.from(text).slice(0, Number(column) - 1)
   const end = calleeEndOf(text, before.join('').length)
   return CALLEE.exec(text.slice(0, end).slice(-MAX_CALLEE_LENGTH).trimEnd())?.[0]
+}
+
+function closestName(given: string, names: readonly string[]): string | undefined {
+  const distance = (name: string): number => editDistance(name.toLowerCase(), given.toLowerCase())
+  const close = names.filter(name => distance(name) <= Math.min(MAX_EDITS, given.length / 2))
+  return close.sort((a, b) => distance(a) - distance(b))[0]
 }
 
 function remedyFor(callee: string): string {

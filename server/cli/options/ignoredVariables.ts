@@ -1,6 +1,6 @@
 /** Warns about environment variables that are set, but that a command does not read. */
 import { printError } from '#platform/server/output'
-import { closestName } from '#shared/text/closestName'
+import { closestName } from '#platform/server/argumentErrors'
 import type { FlagTable } from './flags'
 import { SERVER_FLAGS } from './serverFlags'
 import { readVariable } from './variables'
