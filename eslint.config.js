@@ -59,7 +59,14 @@ export default defineConfig(
       // templates.
       'no-undef': 'off',
       'prefer-const': 'off',
-      'svelte/prefer-const': 'error'
+      'svelte/prefer-const': 'error',
+      'no-restricted-syntax': [
+        'error',
+        {
+          selector: 'SvelteAwaitBlock:not([catch]) > ImportExpression',
+          message: 'A failed download would replace the whole screen. Add {:catch}, or wrap the import in whenLoaded().'
+        }
+      ]
     }
   }
 )

@@ -1,6 +1,6 @@
 /** Tests the page when a browser feature is missing or denied. */
 import { createServer } from 'node:http'
-import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
+import type { Browser, BrowserContext, BrowserContextOptions } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { launchBrowser, sharedBrowser } from './support/chromium'
 import { join, waitForStatus } from './support/node'

@@ -77,11 +77,13 @@ it.each([
 
 it('reports a part that fails to load as that, and not as a bug', () =>
   visit('missing parts', async ({ url, context, pages }) => {
-    await context.route(/\/(Notices|ClassPage)-[^/]+\.js$/, route => route.fulfill({ status: 404 }))
+    await context.route(/\/(Notices|OtherWays|ClassPage)-[^/]+\.js$/, route => route.fulfill({ status: 404 }))
     const [member, projector] = [await openPage(context, url), await openPage(context, `${url}#/class`)]
     pages.push(member, projector)
     await noticeOn(projector).getByText('Part of this page did not load').waitFor()
-    await member.evaluate(() => void window.quorumble.join())
     await member.getByRole('heading', { name: 'Part of this page did not load' }).waitFor()
+    await member.getByRole('button', { name: 'Take part' }).waitFor()
+    await member.evaluate(() => void window.quorumble.join())
+    await member.locator('h1.live').waitFor()
     expect(await noticeOn(member).count()).toBe(0)
   }))

@@ -108,7 +108,7 @@ it('watches browsers with a profile on disk', async () => {
 
 it('serves the page under the real server’s policies, unless the host is bare', async () => {
   const [server, bare] = await Promise.all([startServer(), startStaticServer({ isBare: true })])
-  onTestFinished(async () => void (await Promise.all([server.stop(), bare.stop()])))
+  for (const each of [server, bare]) onTestFinished(() => each.stop())
   const policyAt = async (url: string) => (await fetch(url)).headers.get('content-security-policy')
   for (const file of ['', 'embed.html', 'app-frame.html', 'offline.worker.js', 'examples/pixels.html'])
     expect(await policyAt(host.url + file), file).toBe(await policyAt(`${server.url}/${file}`))

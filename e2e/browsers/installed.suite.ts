@@ -1,5 +1,5 @@
 /** Installs the package outside the repository, and uses its room, testnet and class on a WebKit phone. */
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, it } from 'vitest'
 import { install, type Installed } from '../support/installed'
 import { CLASS_MS, PhoneClass } from './support/phoneClass'
 import { INSECURE_HOST } from './support/proxy'

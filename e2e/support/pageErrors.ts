@@ -18,7 +18,7 @@ function watchErrors(mark: string): void {
   const FAILED_REQUEST = /^(AbortError|TypeError: (Load failed|NetworkError))/
   // A test may replace the page's timers later.
   const later = setTimeout.bind(globalThis)
-  const webKitWindow = (globalThis as any).webkit?.messageHandlers?.pageError
+  const webKitWindow = Reflect.get(globalThis, 'webkit')?.messageHandlers?.pageError
   let isLeaving = false
 
   function send(what: string): void {
@@ -29,7 +29,7 @@ function watchErrors(mark: string): void {
   }
 
   function describe(error: unknown): string {
-    if (!(error instanceof Error)) return typeof error === 'object' ? JSON.stringify(error) : String(error)
+    if (!(error instanceof Error)) return JSON.stringify(error) ?? typeof error
     const { stack = '', cause } = error
     // Only Chromium's stack starts with the message.
     const text = stack.startsWith(String(error)) ? stack : `${String(error)}\n${stack}`

@@ -15,7 +15,7 @@
   import type { Session } from './session/session.svelte'
   import Dialog from './ui/Dialog.svelte'
   import Nav from './shell/Nav.svelte'
-  import ScreenBoundary from './shell/ScreenBoundary.svelte'
+  import ScreenBoundary from './ui/ScreenBoundary.svelte'
   import SectionTabs from './shell/SectionTabs.svelte'
   import StatusBar from './shell/StatusBar.svelte'
   import ThemeButton from './shell/ThemeButton.svelte'
@@ -35,6 +35,7 @@
   import { SCREEN_LOADERS } from './shell/screenTable'
   import { HELP_ICON, sectionOf } from './session/navigation/sections'
   import { LOAD_RETRY_EVENT, retryFailedLoads } from './session/serverReturn'
+  import { whenLoaded } from './session/lazyLoading'
 
   /** The application shell: the header, banners, current screen, toast and open dialog. */
   let { session }: { session: Session } = $props()
@@ -202,20 +203,24 @@
     <RejoinCard why={notice} />
   {/if}
   {#if session.tab.transactions.resubmission !== null}
-    {#await import('./room/joining/ResubmissionCard.svelte') then { default: Resubmission }}<Resubmission />{/await}
+    {#await whenLoaded(import('./room/joining/ResubmissionCard.svelte')) then { default: Resubmission }}
+      <Resubmission />
+    {/await}
   {/if}
   {#if reservesClassCard}<div class="card" style:height="{classCardSpace.reserved}px"></div>{/if}
   {#if session.live && session.tab.isWatcher}
-    {#await import('./room/joining/WatcherNotice.svelte') then { default: WatcherNotice }}<WatcherNotice />{/await}
+    {#await whenLoaded(import('./room/joining/WatcherNotice.svelte')) then { default: WatcherNotice }}
+      <WatcherNotice />
+    {/await}
   {:else if session.live}
-    {#await LAZY_COMPONENTS.notices() then { default: Notices }}<Notices />{/await}
+    {#await whenLoaded(LAZY_COMPONENTS.notices()) then { default: Notices }}<Notices />{/await}
   {/if}
   {#if route.screen === 'now' && session.live && session.tab.role.isLightForSize && !notice}
-    {#await import('./room/node/LargeRoomNotice.svelte') then { default: LargeRoom }}<LargeRoom />{/await}
+    {#await whenLoaded(import('./room/node/LargeRoomNotice.svelte')) then { default: LargeRoom }}<LargeRoom />{/await}
   {/if}
   <ScreenBoundary place={route}>
     {#if wasmProblem !== null && route.screen !== 'learn' && route.screen !== 'check'}
-      {#await import('./shell/NoWebAssemblyScreen.svelte') then { default: NoWebAssembly }}
+      {#await whenLoaded(import('./shell/NoWebAssemblyScreen.svelte')) then { default: NoWebAssembly }}
         <NoWebAssembly problem={wasmProblem} />
       {/await}
     {:else if session.tab.isRestarting && ['now', 'chain', 'block'].includes(route.screen)}
@@ -250,7 +255,7 @@
     {/if}
   </ScreenBoundary>
   {#if session.live && session.view.status?.role === 'light' && !session.tab.isWatcher}
-    {#await import('./room/node/LightNodeCard.svelte') then { default: LightNote }}<LightNote />{/await}
+    {#await whenLoaded(import('./room/node/LightNodeCard.svelte')) then { default: LightNote }}<LightNote />{/await}
   {/if}
 </main>
 

@@ -3,7 +3,7 @@
   import { namesOn, withTypedNames } from '#shared/classroom/typedNames'
   import { classText as c } from '../i18n/class/classroom'
   import { answerText } from '../i18n/class/answers'
-  import ScreenBoundary from '../shell/ScreenBoundary.svelte'
+  import ScreenBoundary from '../ui/ScreenBoundary.svelte'
   import FailedPart from '../ui/FailedPart.svelte'
   import { keepScreenOn } from '../ui/wakeLock'
   import ProjectorView from './projector/ProjectorView.svelte'

@@ -2,7 +2,7 @@
   import { tick } from 'svelte'
   import { LOAD_FAILURE_EVENT } from '#shared/workers/client'
   import { webAssemblyProblem } from '#shared/workers/webAssembly'
-  import ScreenBoundary from '../shell/ScreenBoundary.svelte'
+  import ScreenBoundary from '../ui/ScreenBoundary.svelte'
   import WayBack from '../ui/WayBack.svelte'
   import { t } from '../i18n'
   import { frameText as text } from '../i18n/lab/embed'
@@ -12,6 +12,7 @@
   import { PageClock } from '../session/pageClock.svelte'
   import TabLinks from '../ui/TabLinks.svelte'
   import { mainPageUrl, provideFrame, type Frame } from '../session/navigation/frameContext'
+  import { whenLoaded } from '../session/lazyLoading'
   import { FrameRouter } from './frameRouter.svelte'
 
   /** The shell of the embedded view: the lab or a lesson, and a link to it on the main page. */
@@ -104,7 +105,7 @@
       <a class="button" href="#/lab/lessons">{text.ownTab.lessons}</a>
     </div>
   {:else if wasmProblem !== null}
-    {#await import('../shell/NoWebAssemblyScreen.svelte') then { default: NoWebAssembly }}
+    {#await whenLoaded(import('../shell/NoWebAssemblyScreen.svelte')) then { default: NoWebAssembly }}
       <NoWebAssembly problem={wasmProblem} />
     {/await}
   {:else}

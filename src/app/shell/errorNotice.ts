@@ -1,7 +1,8 @@
 /** Shows an uncaught error in front of any screen. It uses no Svelte, because rendering may be what has failed. */
 import { errorNoticeText as text } from '../i18n/shell/errorNotice'
+import { isLoadFailure } from '../session/lazyLoading'
 import { LOAD_RETRY_EVENT } from '../session/serverReturn'
-import { Dismissals, isLoadFailure, isPagesFault } from './uncaughtErrors'
+import { Dismissals, isPagesFault } from './uncaughtErrors'
 import './errorNotice.css'
 
 /** Safari and Firefox fail a page's requests shortly before they leave it. Such an error is not worth a notice. */

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { pageLoadText } from '../i18n/shell/pageLoad'
-import { Dismissals, isLoadFailure, isPagesFault } from './uncaughtErrors'
+import { isLoadFailure } from '../session/lazyLoading'
+import { Dismissals, isPagesFault } from './uncaughtErrors'
 
 const CODE = 'https://school.example/assets/'
 const thrownAt = (stack: string, message = 'No') => Object.assign(new Error(message), { stack })

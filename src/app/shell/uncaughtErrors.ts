@@ -1,15 +1,9 @@
 /** Decides which uncaught errors the user is told about. */
-import { pageLoadText } from '../i18n/shell/pageLoad'
 
 /** A message that the user has closed this often stays closed, so that a recurring error cannot block the page. */
 const MAX_DISMISSALS = 3
 /** The most closed messages that are remembered. The oldest goes first. */
 const MAX_REMEMBERED = 50
-/** What Chromium, Firefox and Safari say when `import()` cannot download a module. */
-const FAILED_IMPORT = /dynamically imported module|Importing a module script failed/
-
-export const isLoadFailure = (error: unknown): boolean =>
-  error instanceof Error && (error.message === pageLoadText.failed || FAILED_IMPORT.test(error.message))
 
 /**
  * The page throws only `Error` objects. Browsers give none for ResizeObserver's notice, for another site's script, or

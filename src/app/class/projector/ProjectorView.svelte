@@ -142,6 +142,8 @@
     <aside hidden={!isAppBeside} aria-label={app.title}>
       {#await import('../apps/WatchedApp.svelte') then { default: WatchedApp }}
         {#key app.launch}<WatchedApp {app} {board} place="projector" />{/key}
+      {:catch}
+        <FailedPart />
       {/await}
     </aside>
   {/if}

@@ -21,6 +21,7 @@
   import { connectionLostText, rulesText } from '../boardText'
   import { classCardSpace, rememberClassCardHeight } from '../classCardSpace.svelte'
   import { offeredCode } from '../../session/offeredCode.svelte'
+  import { whenLoaded } from '../../session/lazyLoading'
   import { admission } from '../joining/admission.svelte'
   import OutsideClass from '../joining/OutsideClass.svelte'
   import RefusedStudent from '../joining/RefusedStudent.svelte'
@@ -181,7 +182,7 @@
   {/if}
   {#if !isVoteBelow && !hasMatch}{@render voteStatus()}{/if}
   {#if board.isOver}
-    {#await import('../teacher/StudentSummary.svelte') then { default: StudentSummary }}
+    {#await whenLoaded(import('../teacher/StudentSummary.svelte')) then { default: StudentSummary }}
       <StudentSummary {board} score={client.score} blocks={student.blocksAtEnd} />
     {/await}
   {:else if needsName}
@@ -256,7 +257,7 @@
     {#if !isFolded}{@render details(board, me)}{/if}
   </section>
 {:else if board && client.isHost}
-  {#await import('../HostPanel.svelte') then { default: HostPanel }}<HostPanel {board} />{/await}
+  {#await whenLoaded(import('../HostPanel.svelte')) then { default: HostPanel }}<HostPanel {board} />{/await}
 {:else if board}
   <p class="card">{s.removed}</p>
 {:else if client.refusal}

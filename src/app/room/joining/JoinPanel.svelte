@@ -7,6 +7,7 @@
   import { onChainNote } from '../../ui/nameFeedback'
   import NameInput from '../../ui/NameInput.svelte'
   import { expectsClass } from '../../session/openClass.svelte'
+  import { whenLoaded } from '../../session/lazyLoading'
   import { chosenName, joinUnderChosenName, selectSuggestion } from './chosenName.svelte'
   import ServerWait from './ServerWait.svelte'
   import WithheldName from './WithheldName.svelte'
@@ -57,7 +58,7 @@
 
 {#if session.tab.phase === 'simulation'}
   <div class="join">
-    {#await joinClassForm() then { default: JoinClassForm }}<JoinClassForm />{/await}
+    {#await whenLoaded(joinClassForm()) then { default: JoinClassForm }}<JoinClassForm />{/await}
     <!-- During a class, its own form asks for the name. -->
     {#if !expectsClass()}
       <form onsubmit={join} novalidate>
@@ -114,23 +115,25 @@
     {#if waitedMs >= OFFER_TEMPORARY_MS}{@render temporary()}{/if}
   </section>
 {:else if session.tab.phase === 'failed' && session.tab.key.locked}
-  {#await import('./UnlockPanel.svelte') then { default: UnlockPanel }}
+  {#await whenLoaded(import('./UnlockPanel.svelte')) then { default: UnlockPanel }}
     <UnlockPanel agent={session.tab.key.locked} />
   {/await}
 {:else if session.tab.phase === 'failed' && session.tab.failure?.code === 'key-lost'}
   {const { message } = $derived(session.tab.failure)}
-  {#await import('./LostKeyPanel.svelte') then { default: LostKeyPanel }}
+  {#await whenLoaded(import('./LostKeyPanel.svelte')) then { default: LostKeyPanel }}
     <LostKeyPanel {message} />
   {/await}
 {:else if session.tab.phase === 'failed' && session.tab.failure?.code === KEY_RUNS_ELSEWHERE}
-  {#await import('./KeyElsewherePanel.svelte') then { default: KeyElsewherePanel }}<KeyElsewherePanel />{/await}
+  {#await whenLoaded(import('./KeyElsewherePanel.svelte')) then { default: KeyElsewherePanel }}
+    <KeyElsewherePanel />
+  {/await}
 {:else if session.tab.phase === 'failed' && session.tab.failure}
   {const heading = $derived(session.tab.hasCrashed ? t.start.crashed : t.start.failed)}
   <section class="card failed stack wide" aria-label={heading}>
     <h2>{heading}</h2>
     <p>{overlay.loadFailures > 0 ? t.screenFailed : session.tab.failure.message}</p>
     {#if session.tab.failure.code === 'bad-name'}
-      {#await joinClassForm() then { default: JoinClassForm }}
+      {#await whenLoaded(joinClassForm()) then { default: JoinClassForm }}
         <JoinClassForm />
       {/await}
     {/if}

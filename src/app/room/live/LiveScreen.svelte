@@ -8,6 +8,7 @@
   import { TAB_HREFS } from '../../session/navigation/sections'
   import { wasServedToClass } from '../../session/declaredServer'
   import { DEFAULT_SIMULATION } from '../../session/simulation/simState.svelte'
+  import { whenLoaded } from '../../session/lazyLoading'
   import { hasBacking } from '../backing/hasBacking'
   import { joinUnderChosenName } from '../joining/chosenName.svelte'
   import JoinPanel from '../joining/JoinPanel.svelte'
@@ -170,18 +171,18 @@
     {#if Live}
       <Live.ActivityList {onpick} onlist={() => (showsList = true)} />
     {:else if !session.live}
-      {#await LAZY_PARTS.otherWays() then { default: OtherWays }}<OtherWays />{/await}
+      {#await whenLoaded(LAZY_PARTS.otherWays()) then { default: OtherWays }}<OtherWays />{/await}
     {/if}
   </div>
 </div>
 
 {#if Live && showsList}<Live.NodeTable {nodes} {onpick} onclose={() => (showsList = false)} />{/if}
 {#if pickedNode}
-  {#await LAZY_PARTS.nodeDialog() then { default: NodeDialog }}
+  {#await whenLoaded(LAZY_PARTS.nodeDialog()) then { default: NodeDialog }}
     <NodeDialog node={pickedNode} onclose={() => (picked = null)} />
   {/await}
 {:else if showsGoals || session.settings.guided}
-  {#await LAZY_PARTS.goalsDialog() then { default: GoalsDialog }}
+  {#await whenLoaded(LAZY_PARTS.goalsDialog()) then { default: GoalsDialog }}
     <GoalsDialog {onpick} onclose={closeGoals} />
   {/await}
 {/if}

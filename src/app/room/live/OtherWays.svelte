@@ -2,6 +2,7 @@
   import { otherWaysText as text } from '../../i18n/room/otherWays'
   import { useOtherParts } from '../otherParts'
   import { TAB_HREFS } from '../../session/navigation/sections'
+  import { whenLoaded } from '../../session/lazyLoading'
 
   /** The front page's ways into the rest of the page, for a visitor who has not come to play. A student's come first. */
   const { continueCourse, goToClassForm } = useOtherParts()
@@ -16,8 +17,8 @@
 <section aria-label={text.label}>
   <div class="more card stack">
     <h2>{text.learn}</h2>
-    {#await continueCourse() then { default: ContinueCourse }}<ContinueCourse />{/await}
-    {#await goToClassForm() then { default: GoToClassForm }}<GoToClassForm />{/await}
+    {#await whenLoaded(continueCourse()) then { default: ContinueCourse }}<ContinueCourse />{/await}
+    {#await whenLoaded(goToClassForm()) then { default: GoToClassForm }}<GoToClassForm />{/await}
   </div>
   {#each WAYS as { title, about, href } (href)}
     <a {href}><strong>{title}</strong> <span class="muted">{about}</span></a>
