@@ -171,7 +171,7 @@ export const FEATURES = {
   },
   simulator: { sources: ['src/sim/', 'workers/sim.'], specs: ['lab'], slowTests: ['src/sim/scenarios/'] },
   lab: { sources: ['src/app/lab/', 'src/sim/lab/'], specs: ['lab', 'labAddress'] },
-  navigation: { sources: ['src/app/session/navigation/'], specs: ['currentWork', 'addresses', 'app'] },
+  navigation: { sources: ['src/app/session/navigation/'], specs: ['currentWork', 'addresses', 'app', 'secondPass'] },
   levels: { sources: ['src/app/lab/levels/'], specs: ['labLevels'] },
   lessons: { sources: ['src/app/course/lessons/', 'src/app/i18n/course/'], specs: ['labLessons', 'lessonPlace'] },
   'longest chain': {

@@ -1,4 +1,5 @@
-import { untrack } from 'svelte'
+import { onDestroy, untrack } from 'svelte'
+import { on } from 'svelte/events'
 import { useFrame } from '../session/navigation/frameContext'
 import { useApp } from '../session/appContext'
 import type { Lab } from './labState.svelte'
@@ -15,15 +16,20 @@ export function keepRunInAddress(lab: Pick<Lab, 'script'>, hashOf: () => string 
   const { router } = useApp()
   let written: { hash: string; script: Lab['script'] } | null = null
   let writtenAt = -Infinity
-  let latestScript: Lab['script'] | null = null
+  let latest: { hash: string; script: Lab['script'] } | null = null
+  const leave = (): void => {
+    if (latest !== null) router.work.leave(latest.hash)
+  }
+  onDestroy(leave)
+  $effect(() => on(window, 'pagehide', leave))
   $effect(() => {
     const hash = hashOf()
     const { script } = lab
     if (hash === null) return undefined
     written ??= { hash, script }
     // The address may have to wait, and the user may leave before then.
-    if (script !== (latestScript ?? script)) untrack(() => router.work.change(hash))
-    latestScript = script
+    if (latest !== null && script !== latest.script) untrack(() => router.work.change(hash))
+    latest = { hash, script }
     if (hash === written.hash) return undefined
     const write = (): void => {
       written = { hash, script }

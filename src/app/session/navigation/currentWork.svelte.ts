@@ -54,6 +54,16 @@ export class CurrentWork {
     return path === screenOf(hash) || path === repairHash(current).path ? current : hash
   }
 
+  /** Returns the address of the same run at the moment at which the user left it, if that run is still current. */
+  latestMomentOf(hash: string): string {
+    return this.#isCurrent(hash) ? this.#addressOf(screenOf(hash))! : hash
+  }
+
+  /** Records the moment at which the user leaves a run, unless another has already replaced it. */
+  leave(hash: string): void {
+    if (this.#isCurrent(hash)) this.#remember(hash)
+  }
+
   /** Whether following a link to `hash` would only continue the work at the address `shown`. */
   isShown(hash: string, shown: string): boolean {
     const current = this.#addressOf(screenOf(shown))
@@ -90,6 +100,11 @@ export class CurrentWork {
     this.#earlierRuns = this.#isOwnRun && current !== undefined ? [...others, current] : others
     this.change(earlier)
     return earlier
+  }
+
+  #isCurrent(hash: string): boolean {
+    const current = this.#addressOf(screenOf(hash))
+    return current !== undefined && repairHash(current).path === repairHash(hash).path && runOf(current) === runOf(hash)
   }
 
   #addressOf(screen: string | null): string | undefined {

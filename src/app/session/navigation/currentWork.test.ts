@@ -43,6 +43,16 @@ describe('CurrentWork', () => {
     expect(work.hasEarlierRun).toBe(false)
   })
 
+  it('returns to the moment at which a run was left, unless another run has replaced it', () => {
+    const work = new CurrentWork()
+    work.open(run(1))
+    work.leave(run(1, 500))
+    expect([work.latestMomentOf(run(1)), work.latestMomentOf(run(2))]).toEqual([run(1, 500), run(2)])
+    work.open(run(2))
+    work.leave(run(1, 900))
+    expect(work.resolve('#/lab')).toBe(run(2))
+  })
+
   it('still knows the user’s run after Back', () => {
     const work = new CurrentWork()
     work.change(run(1))

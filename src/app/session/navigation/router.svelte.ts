@@ -88,13 +88,13 @@ export class Router {
 
   /**
    * Selects the record of the current history entry. An entry that was visited before already has
-   * an id in `history.state`, and shows what it showed then. A new one continues its screen's work.
+   * an id in `history.state`, and shows the run that it showed then. A new one continues its screen's work.
    */
   #enterVisit(previousTab: Tab | null): void {
     const state = (history.state ?? {}) as EntryState
     const { visit = Date.now() } = state
     const isNew = state.visit === undefined
-    const hash = isNew ? this.work.resolve(location.hash) : location.hash
+    const hash = isNew ? this.work.resolve(location.hash) : this.work.latestMomentOf(location.hash)
     const origin = isNew ? this.#originOf(hash, previousTab) : (state.origin ?? null)
     history.replaceState({ visit, origin }, '', hash === location.hash ? undefined : hash)
     this.origin = origin
