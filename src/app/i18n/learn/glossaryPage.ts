@@ -91,7 +91,7 @@ export const RUN_NOTES = {
   asynchrony:
     'The leader, Quartz, is running, but its messages are three seconds late. The others have finalised Otter’s block, exactly as they would if Quartz had crashed.',
   'partial-synchrony':
-    'Two nodes’ messages were three seconds late until 12 s, and block #3 had to wait. The network has stabilised, and all five nodes have finalised it.',
+    'Two nodes’ messages were three seconds late until 12 s, and block #3 had to wait. The network has stabilised, and all five nodes have finalised it and block #4.',
   censorship:
     'Under the flawed rule, two of four validators never vote for one proposer’s blocks, and the chain halts.',
 

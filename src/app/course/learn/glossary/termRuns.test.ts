@@ -150,7 +150,13 @@ const CLAIMS: Partial<Record<TermId, [height: number, check: (run: Run) => void 
       expect(times(run)).toEqual(times(await open('view-change')))
     }
   ],
-  'partial-synchrony': [5, run => expect([run.final(3, 12_000), run.final(3)]).toEqual([{}, agreeing(ALL, 'Moth')])],
+  'partial-synchrony': [
+    5,
+    run => {
+      expect([run.final(3, 12_000), run.final(3)]).toEqual([{}, agreeing(ALL, 'Moth')])
+      expect(run.final(4)).toEqual(agreeing(ALL, 'Quartz'))
+    }
+  ],
   'leader-election': [3, run => expect([run.proposers(2), run.proposers(3)]).toEqual([['Otter'], ['Quartz']])],
   ticket: [
     2,
