@@ -129,7 +129,8 @@ describe.each(ENGINES)('the browser library in %s', engine => {
       import { startNode } from '${serverUrl}/quorumble.js'
       const node = await startNode({ join: '${serverUrl}' })
       const initial = { counts: {}, notes: [], grid: [[0]] }
-      function apply(state, { word, note, y, x }) {
+      function apply(state, { word, note, y, x, has }) {
+        if (has) state.counts.hasOwnProperty(has)
         if (word) state.counts[word] = (state.counts[word] ?? 0) + 1
         if (note) state.notes = [...state.notes, note]
         if (y) state.grid[y][x] = 1
@@ -138,13 +139,14 @@ describe.each(ENGINES)('the browser library in %s', engine => {
       const word = 'constructor'
       const actions = [{ word }, { note: word }, { word: 'valueOf', note: 'a' }, { y: word, x: 'isArray' }, { y: 'push', x: 'call' }]
       const results = await Promise.all(actions.map(action => app.send(action)))
-      document.querySelector('output').value = JSON.stringify([results.map(({ ok }) => ok), app.state, Array.isArray([])])
+      const { code } = await app.send({ has: 'a' })
+      document.querySelector('output').value = JSON.stringify([results.map(({ ok }) => ok), app.state, Array.isArray([]), code])
     </script>`
     site.files.set('/words', { text })
     await tab.open(`http://${INSECURE_HOST}:${site.port}/words`)
     const shown = await tab.until('the final state', () => document.querySelector('output')!.value || null)
     const state = { counts: { constructor: 1, valueOf: 1 }, notes: ['constructor', 'a'], grid: [[0]] }
-    expect(shown).toBe(JSON.stringify([[true, true, true, false, false], state, true]))
+    expect(shown).toBe(JSON.stringify([[true, true, true, false, false], state, true, 'bad-app']))
   })
 
   it('opens an example application under the server’s content security policy', async () => {
