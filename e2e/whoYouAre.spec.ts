@@ -91,6 +91,7 @@ it('a second tab asks for a name, and a locked one can watch the room without an
   await press(second, 'Only watch')
   await second.getByText('You are only watching').waitFor()
   await followsBlocks(second)
+  expect(await second.getByText('won with your ticket').count()).toBe(0)
   expect(await agents()).toBe(3)
 
   await press(second, 'Use my key')

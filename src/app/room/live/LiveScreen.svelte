@@ -113,7 +113,7 @@
   <div class="chain"><BlockStrip {view} outlineMine={session.live} /></div>
   <div class="beside">
     {#if session.live}
-      {#if Backed}
+      {#if Backed && !session.tab.isWatcher}
         <div class="chance"><Backed.OwnChance isCompact /></div>
       {/if}
       <button class="button" type="button" aria-haspopup="dialog" onclick={() => (overlay.open = 'invite')}>
