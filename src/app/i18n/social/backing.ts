@@ -34,8 +34,8 @@ export const backingText = {
     lenders: (count: number) =>
       count === 0 ? 'Nobody lends to you yet.' : `${count === 1 ? '1 member lends' : `${count} members lend`} to you.`,
     notProposer: 'You are not a proposer now, but you can lend your ticket.',
-    /** Follows a number. `known` counts the blocks that the node holds, which are few after a reload. */
-    wonByTicket: (known: number) => `of ${plural(known, 'recent block')} won with your ticket`,
+    /** Follows a number. `known` counts the recent blocks that the node holds, which are few after a reload. */
+    wonByTicket: (known: number) => `of ${plural(known, 'block')} won with your ticket`,
     watching: 'This device only watches, so it proposes no blocks. It still has a ticket to lend.'
   },
   rule: 'Each block goes to the lowest ticket. You have one more ticket to lend, which goes to your allies and to the authors of memes that you love or like.',
