@@ -28,8 +28,6 @@ const PURE_TESTS = testsIn(
 )
 /** These use sockets, files or a fake IndexedDB. */
 const IO_TESTS = testsIn('server', 'workers', 'src')
-/** These send words at the built-in prototypes, so a failure could disturb any other test in the process. */
-const APPLICATION_TESTS = testsIn('src/library/app')
 /**
  * A test that mocks a module needs a process of its own. In a shared one, the mock misses the modules that
  * earlier files have loaded, and stays in those that later files use.
@@ -92,8 +90,7 @@ export default defineConfig({
         testTimeout: scaledTimeout(PURE_TIMEOUT_MS),
         hookTimeout: scaledTimeout(PURE_TIMEOUT_MS)
       }),
-      project('io', [...IO_TESTS, ...without([...PURE_TESTS, ...APPLICATION_TESTS, ...ISOLATED_TESTS])]),
-      project('applications', APPLICATION_TESTS),
+      project('io', [...IO_TESTS, ...without([...PURE_TESTS, ...ISOLATED_TESTS])]),
       project('isolated', ISOLATED_TESTS, { isolate: true })
     ]
   }
