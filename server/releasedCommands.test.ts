@@ -37,6 +37,10 @@ const withoutLaterColumns = table => table.replaceAll(/(?:,(?:"(?:[^"\r]|"")*"|[
 /** Earlier releases graded with this seed, and their files depend on it. */
 const RELEASED_SEED = ['--seed', '1']
 
+/** A failed stage may show another run that breaks agreement, because it replays those of the easier stages first. */
+const withAnyCounterexample = stage =>
+  stage.status === 'failed' ? { ...stage, output: expect.stringMatching(/^Node \d decided .*, but .*decided/) } : stage
+
 describe('quorumble check', () => {
   const check = (name, ...flags) => capture(() => runCheckCommand([samples.path(`workbench/${name}`), ...flags]))
 
@@ -146,7 +150,7 @@ describe('quorumble check, given the files of b312a0f4,', () => {
     const file = join(scratchFolder(), 'results.json')
     await check(path('protocol.js'), 'assignment.toml', '--gradescope', file)
     const { score, tests } = JSON.parse(text('results.json'))
-    expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ score, tests })
+    expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ score, tests: tests.map(withAnyCounterexample) })
   })
 
   it('gives the submissions the same grades and feedback files, and replays the old counterexample', async () => {
@@ -196,7 +200,11 @@ describe('quorumble check, given the files of 7d81f30b,', () => {
     const file = join(scratchFolder(), 'results.json')
     await check('protocol.js', '--gradescope', file)
     const { score, tests, extra_data } = JSON.parse(text('results.json'))
-    expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ score, tests, extra_data })
+    expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({
+      score,
+      tests: tests.map(withAnyCounterexample),
+      extra_data
+    })
   })
 
   it('writes the same worksheet for Moodle', async () => {
