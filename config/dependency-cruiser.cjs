@@ -94,7 +94,7 @@ const SERVER_HEADERS_IN_TESTS = '^e2e/support/serverHeaders[.]ts$'
 /** The only file in the page that connects the WebRTC bridge. */
 const RTC_WIRE = '^src/app/[^.]*rtcWire[.]ts$'
 /** The only files in the page that deal with the stored identities of other tabs. */
-const STORED_IDENTITIES = '^src/app/session/(inheritedName|node/storedNodes)[.]ts$'
+const STORED_IDENTITIES = '^src/app/session/(inheritedName|node/storedNodes|node/storedBots)[.]ts$'
 /** The only file in the page that stores the messages of channels. */
 const STORED_MESSAGES = '^src/app/apps/storedMessages[.]ts$'
 

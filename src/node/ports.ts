@@ -484,9 +484,10 @@ export interface NodeStore {
   blocksOf(subject: string, beforeHeight: number, count: number): Promise<StoredBlock[]>
   /**
    * Adds the transactions to the subjects of a few blocks that an earlier release has stored.
+   * @param subjectsIn returns the subjects of an encoded block
    * @returns whether no such block is left
    */
-  indexTransactions(): Promise<boolean>
+  indexTransactions(subjectsIn: (block: Uint8Array) => string[]): Promise<boolean>
   /** Returns the newest stored heights below `beforeHeight`. It has no blocks only if there are none. */
   history(beforeHeight: number): Promise<StoredHistory>
   certificate(kind: 'notarise' | 'finalise', height: number): Promise<StoredCertificate | null>

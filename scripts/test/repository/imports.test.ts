@@ -261,6 +261,7 @@ const ALLOWED_IN_PAGE = [
   // The page draws the match's map, and the pictures that a script can publish.
   ...['pictures/mark', 'pictures/scenes', 'script/scriptMeme', 'script/tasteMap'].map(name => `src/agent/${name}.ts`),
   ...[
+    'bisect',
     'encoding/bytes',
     'encoding/pastedText',
     'limits',
@@ -275,7 +276,8 @@ const ALLOWED_IN_PAGE = [
     'text/displayName',
     'text/graphemes',
     'text/namesakes',
-    'text/printable'
+    'text/printable',
+    'text/quantities'
   ].map(name => `src/core/${name}.ts`)
 ]
 
@@ -322,7 +324,8 @@ it(
         'text/direction',
         'text/displayName',
         'text/graphemes',
-        'text/namesakes'
+        'text/namesakes',
+        'text/quantities'
       ].map(name => `src/core/${name}.ts`)
     )
     expect(protocolFiles(true)).toEqual(ALLOWED_IN_PAGE.sort())

@@ -2,7 +2,7 @@
  * The English text of the app shell and the Live screen, and helpers shared by all text files.
  * Messages that contain a value are functions. A translation must have the type `Messages`.
  */
-import { plural } from '#shared/text/quantities'
+import { plural } from '#core/text/quantities'
 import { duration } from './format'
 import { ANY_FAMILY, FAMILIES } from './room/families'
 import { isolate } from '#core/text/direction'

@@ -30,7 +30,7 @@ export function countdown(ms: number): string {
   return h > 0 ? `${h}:${pad(m)}:${pad(s)}` : `${m}:${pad(s)}`
 }
 
-export { byteSize } from '#shared/text/quantities'
+export { byteSize } from '#core/text/quantities'
 
 /** Formats the time of day with seconds in the user's time zone, for feeds and logs. */
 export function clockTime(ms: number): string {

@@ -158,7 +158,9 @@ describe('R21, channels', () => {
   it('encodes a shared channel without an opener', () => {
     const room = new Room(4, { schemaVersion: 12 })
     room.submit(room.post(0, 'a', 'x'), room.post(1, 'a', 'y')).mine()
-    expect(toHex(encode(ChannelHead, headOf(room, 'a')))).toMatchInlineSnapshot(`"d505f889ec4763b0867a6e8f51fa4f1f0200000001000000ffffffff1555b001bcdef7f1345d634d7dd5ce4cb461a75f1128109b543060dd335f2f1458209729"`)
+    expect(toHex(encode(ChannelHead, headOf(room, 'a')))).toMatchInlineSnapshot(
+      `"d505f889ec4763b0867a6e8f51fa4f1f0200000001000000ffffffff1555b001bcdef7f1345d634d7dd5ce4cb461a75f1128109b543060dd335f2f1458209729"`
+    )
   })
 
   it('lets no stranger use up an agent’s share by posting to its channels', () => {

@@ -4,7 +4,9 @@
  */
 import { channelId } from '#core/channels/schema'
 import { cachedHex, toHex } from '#core/encoding/bytes'
-import type { Block, Transaction } from '#core/schema'
+import { decode } from '#core/encoding/codec'
+import { Block } from '#core/schema'
+import type { Transaction } from '#core/schema'
 import { agentIdOf, transactionId } from '#core/crypto/signing'
 import { memeId } from '#core/state/memes'
 import { payloadOf } from '#core/transactions/dispatcher'
@@ -38,6 +40,12 @@ export function subjectsOf({ header, transactions }: Block): string[] {
   const others = new Set(perTransaction.flatMap(({ ids = [] }) => ids.map(toHex)))
   for (const transaction of transactions) others.add(transactionSubject(cachedHex(transactionId(transaction))))
   return [...[...agents.values()].map(key => toHex(agentIdOf(key))), ...others].sort()
+}
+
+/** Like `subjectsOf`, for a stored block. A damaged one has none. */
+export function subjectsInBytes(bytes: Uint8Array): string[] {
+  const block = decode(Block, bytes)
+  return block.ok ? subjectsOf(block.value) : []
 }
 
 /** Returns the public keys of a transaction's sender and of the agents that it refers to. */

@@ -4,7 +4,7 @@
  * It writes batches in order, retries failed writes, prunes when the store is full or over budget,
  * and reports errors with their cause and remedy. It makes no consensus decisions.
  */
-import { plural } from '#shared/text/quantities'
+import { plural } from '#core/text/quantities'
 import type { Limitation, StorageView } from '#shared/views/diagnostics'
 import type { StorageStatus } from '#shared/views/status'
 import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'

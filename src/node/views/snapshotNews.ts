@@ -1,5 +1,5 @@
 /** Words the progress of a node that catches up by downloading a snapshot. */
-import { byteSize, plural } from '#shared/text/quantities'
+import { byteSize, plural } from '#core/text/quantities'
 import type { CoreEvent } from '../base/messages'
 import type { FeedEntry } from './eventFeed'
 

@@ -7,6 +7,7 @@ import { makeBlock } from '#core/testing/network'
 import { Room } from '#core/testing/room'
 import { EMPTY_BATCH } from '#node/ports'
 import { StoredTransactions } from '#node/runtime/lookups/storedTransactions'
+import { subjectsInBytes } from '#node/storage/blockSubjects'
 import { storedBlock } from '#node/storage/storedBlock'
 import { idOf } from '#node/transactions/journal'
 import { openLevelStore } from './levelStore'
@@ -65,7 +66,7 @@ it.each([
 it('indexes the blocks of an earlier release once, also across a restart', async () => {
   const folder = newFolder()
   const first = await storeWith(blocks.map(storedBlock).map(asReleased), folder)
-  expect(await first.indexTransactions()).toBe(false)
+  expect(await first.indexTransactions(subjectsInBytes)).toBe(false)
   await first.close()
 
   const second = await open(folder)

@@ -4,7 +4,7 @@ import { toHex } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
 import { Block } from '#core/schema'
 import type { NodeStore, StoredBlock } from '../../ports'
-import { transactionSubject } from '../../storage/blockSubjects'
+import { subjectsInBytes, transactionSubject } from '../../storage/blockSubjects'
 import { idOf } from '../../transactions/journal'
 
 /** The most blocks that are read for one id or one height. A crash or a partition leaves only a few rivals of a final block. */
@@ -41,7 +41,7 @@ export class StoredTransactions {
 
   async #index(): Promise<void> {
     try {
-      while (!this.#isComplete) this.#isComplete = await this.store.indexTransactions()
+      while (!this.#isComplete) this.#isComplete = await this.store.indexTransactions(subjectsInBytes)
     } catch {
       // The store's writer reports a store that fails.
     }

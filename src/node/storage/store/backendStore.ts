@@ -225,8 +225,8 @@ export class BackendStore implements NodeStore {
     return this.backend.read(tx => finalBlocks(tx, count, { of: subject, to: beforeHeight - 1, newestFirst: true }))
   }
 
-  indexTransactions(): Promise<boolean> {
-    return this.backend.write(indexTransactions)
+  indexTransactions(subjectsIn: (block: Uint8Array) => string[]): Promise<boolean> {
+    return this.backend.write(tx => indexTransactions(tx, subjectsIn))
   }
 
   history(beforeHeight: number): Promise<StoredHistory> {

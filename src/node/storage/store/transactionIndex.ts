@@ -1,7 +1,4 @@
 /** The store step that indexes by transaction id the blocks which releases up to 0.10.0 stored without those subjects. */
-import { decode } from '#core/encoding/codec'
-import { Block } from '#core/schema'
-import { subjectsOf } from '../blockSubjects'
 import type { Step, Transaction } from './transaction'
 
 /** The heights that one step indexes. They are few, because votes wait for the store meanwhile. */
@@ -10,7 +7,7 @@ const HEIGHTS_PER_STEP = 32
 const NONE = Number.MAX_SAFE_INTEGER
 
 /** @returns whether all blocks are indexed */
-export function* indexTransactions(tx: Transaction): Step<boolean> {
+export function* indexTransactions(tx: Transaction, subjectsIn: (block: Uint8Array) => string[]): Step<boolean> {
   const { unindexedFrom = 0 } = yield* tx.meta('unindexedFrom')
   if (unindexedFrom === NONE) return true
   const [first] = yield* tx.range('blocks', { from: unindexedFrom, limit: 1 })
@@ -20,9 +17,8 @@ export function* indexTransactions(tx: Transaction): Step<boolean> {
   }
   const end = first.height + HEIGHTS_PER_STEP
   for (const row of yield* tx.range('blocks', { from: first.height, to: end - 1 })) {
-    const block = decode(Block, row.bytes)
     // A row keeps the subjects that it has, because their index entries are deleted by this list.
-    const subjects = new Set([...row.subjects, ...(block.ok ? subjectsOf(block.value) : [])])
+    const subjects = new Set([...row.subjects, ...subjectsIn(row.bytes)])
     if (subjects.size > row.subjects.length) tx.put('blocks', { ...row, subjects: [...subjects].sort() })
   }
   tx.set({ unindexedFrom: end })
