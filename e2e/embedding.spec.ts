@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net'
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { INSECURE_HOST, sharedBrowser } from './support/chromium'
+import { typeOver } from './support/codeEditor'
 import { consoleOf, openPage } from './support/page'
 import { startServer, type RunningServer } from './support/server'
 import { startStaticServer, type StaticServer } from './support/staticServer'
@@ -146,7 +147,7 @@ describe('the embedded view', () => {
     await page.getByRole('button', { name: /^Proposer rule:/ }).click()
     await page.getByRole('button', { name: 'Write a proposer rule' }).click()
     const editor = page.locator('.cm-content')
-    await editor.fill('function rank() {}')
+    await typeOver(editor, 'function rank() {}')
     await page.keyboard.press('Control+a')
     await page.keyboard.type('const a = 1')
     expect(await editor.innerText()).toBe('const a = 1')

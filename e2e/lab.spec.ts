@@ -8,6 +8,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import type { BrowserContext, Page } from 'playwright-core'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
+import { typeOver } from './support/codeEditor'
 import { join, status } from './support/node'
 import { openPage, showScreen } from './support/page'
 import { reporter } from './support/report'
@@ -262,7 +263,7 @@ describe('the lab', () => {
       await page.getByRole('button', { name: /^Proposer rule:/ }).click()
       await page.getByRole('button', { name: 'Write a proposer rule' }).click()
       const editor = page.getByRole('textbox', { name: 'Your proposer rule' })
-      await editor.fill('function rank(node) {\n  return node.missing.made\n}')
+      await typeOver(editor, 'function rank(node) {\n  return node.missing.made\n}')
       // When the code editor loads and replaces the plain text field, it must keep the focus.
       releaseEditor()
       await page.locator('.cm-editor').waitFor()
@@ -286,7 +287,7 @@ describe('the lab', () => {
         await page.getByRole('button', { name: 'Write a proposer rule' }).click()
       }
       await openEditor()
-      await editor.fill(`function rank(node) { return node.made } // mine${' ~'.repeat(500)}`)
+      await typeOver(editor, `function rank(node) { return node.made } // mine${' ~'.repeat(500)}`)
       await page.getByRole('button', { name: 'Vote delay' }).click()
       await page.getByRole('button', { name: 'Restore my script' }).click()
       await page.reload()

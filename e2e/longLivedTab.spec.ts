@@ -7,6 +7,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import type { BrowserContext, Page } from 'playwright-core'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
+import { typeOver } from './support/codeEditor'
 import { freezeWorkers } from './support/tabFaults'
 import { join, status, waitForStatus } from './support/node'
 import { REMOVE_NEWER_APIS } from './support/oldBrowser'
@@ -69,7 +70,7 @@ describe('a tab that has not joined and has not loaded all of its code', () => {
       const page = await visit('#/agent')
       await page.getByRole('group', { name: 'Edit as' }).getByText('TOML', { exact: true }).click()
       const draft = page.locator('.cm-content').first()
-      await draft.fill('name = "Kept"')
+      await typeOver(draft, 'name = "Kept"')
       await page.evaluate(() => document.fonts.ready)
       host.deployNewBuild()
       await showScreen(page, '#/chain')
