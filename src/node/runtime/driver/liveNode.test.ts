@@ -172,7 +172,10 @@ describe.each(['full', 'light'] as const)('a node of kind %s', kind => {
 
     it('neither adopts nor restores any once another transaction has the first nonce', async () => {
       const { guest, adoptions, nonce, restore } = await signTwo()
-      await guest.submit({ ...TRANSFER, amount: '6' })
+      // A light node asks a peer about the recipient first.
+      const submitted = guest.submit({ ...TRANSFER, amount: '6' })
+      await room.clock.runFor(2 * DELIVERY_MS)
+      expect(await submitted).toMatchObject({ ok: true })
       expect(await guest.adopt(adoptions, nonce)).toEqual({ ok: true, value: false })
       expect(restore()).toBeNull()
     })
