@@ -44,10 +44,9 @@ function isSmallDevice(): boolean {
   return isSavingData() || matchMedia('(pointer: coarse) and (max-width: 719px)').matches
 }
 
-async function findRunningClass(): Promise<string | null> {
-  const { findClass } = await import('./class/joining/findClass')
-  const board = (await findClass())?.board
-  return board && !board.isOver ? board.networkId : null
+async function askForOwnClass(): Promise<string | null> {
+  const { findOwnClass } = await import('./class/joining/findClass')
+  return findOwnClass()
 }
 
 async function askForClass(): Promise<ClassPresence> {
@@ -81,7 +80,7 @@ const session = new Session({
   programs: async () => new (await import('./session/node/agentPrograms')).AgentPrograms(storage),
   isSmallDevice: isSmallDevice(),
   suspendsHiddenPages: suspendsHiddenPages(navigator),
-  findClass: () => findRunningClass().catch(() => null),
+  findClass: () => askForOwnClass().catch(() => null),
   classPresence: () => askForClass().catch(() => 'unknown'),
   roomHeight: () => fetchRoomHeight(declaredServer()),
   seed: seedFromQuery(location.search),

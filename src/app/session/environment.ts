@@ -29,7 +29,7 @@ export interface SessionEnvironment {
   isSmallDevice: boolean
   /** Whether the device suspends a hidden page, whose node then steps aside. */
   suspendsHiddenPages: boolean
-  /** Asks the server for the network id of its running class. Resolves to null if it has none. */
+  /** Asks the server for the network id of its running class. Resolves to null if this page is in none. */
   findClass(): Promise<string | null>
   /** Asks afresh, and never rejects. A name may reach the chain of the server's room only if the result is `none`. */
   classPresence(): Promise<ClassPresence>

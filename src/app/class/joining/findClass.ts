@@ -1,6 +1,7 @@
 /** Asks the host of this page whether a class is running, and whether it would admit the page. */
 import type { ClassUpdate } from '#shared/classroom/classroom'
 import { declaredServer } from '#app/session/declaredServer'
+import { getNamedRoom } from '#app/session/namedRoom.svelte.js'
 import { askClass } from '../classTransport'
 
 /** A node waits for this request before it starts, and on a static host nobody may answer, so the timeout is short. */
@@ -20,4 +21,11 @@ export async function findClass(code = ''): Promise<ClassUpdate | null> {
   const reply = await askClass({ kind: 'arrival', code }, timeoutMs).catch(() => null)
   if (reply?.status === 404) return { now: Date.now(), board: null, signedCommand: null }
   return reply?.status === 200 ? (reply.body as ClassUpdate) : null
+}
+
+/** @returns the network id of the running lesson, or null if there is none or this page is only a visitor to its room */
+export async function findOwnClass(): Promise<string | null> {
+  const { arrival, board } = (await findClass()) ?? {}
+  if (!board || board.isOver) return null
+  return arrival?.student !== undefined || getNamedRoom() === board.networkId ? board.networkId : null
 }
