@@ -58,6 +58,8 @@ it('a key is replaced only after it could be saved, and stops in the second plac
   await press(desktop, 'Replace the key')
   await desktop.getByRole('heading', { name: 'This key is running somewhere else' }).waitFor()
   expect(await desktop.evaluate(() => window.quorumble!.status())).toBeNull()
+  await showScreen(desktop, '#/lab')
+  await desktop.getByRole('region', { name: 'Status' }).getByRole('link', { name: 'Join a room' }).waitFor()
   await showScreen(desktop, '#/')
   await followsBlocks(laptop)
   await laptop.reload()

@@ -67,6 +67,7 @@ export const en = {
     room: (name: string) => `Room “${isolate(name)}”`,
     testnet: (isChaos: boolean): string => (isChaos ? 'Chaos testnet' : 'Testnet'),
     backTo: { room: 'Your node is still in its room', testnet: 'Your node is still in the testnet' },
+    whyStopped: 'See why',
     notJoined: 'You have not joined a room',
     join: 'Join a room',
     joining: { room: 'Joining the room', testnet: 'Joining the testnet' },

@@ -26,8 +26,10 @@
   {#if showsSimulation(router.route) || tab.phase === 'simulation'}
     <ul>
       <li class="place simulation">{text.simulation}</li>
-      {#if tab.phase !== 'simulation'}
+      {#if tab.phase === 'live'}
         <li><a href="#/">{text.backTo[place]}</a></li>
+      {:else if tab.phase === 'starting'}
+        <li><a href="#/">{text.joining[place]}</a></li>
       {:else if router.route.screen === 'now'}
         <li class="wide">{text.notJoined}</li>
       {:else}
@@ -79,7 +81,7 @@
     <ul>
       <li class="place">{t.start.crashed}</li>
       {#if router.route.screen !== 'now'}
-        <li><a href="#/">{text.backTo[place]}</a></li>
+        <li><a href="#/">{text.whyStopped}</a></li>
       {/if}
     </ul>
   {:else}
