@@ -434,7 +434,7 @@ describe('an agent’s key', () => {
           SOON_MS
         )
       }
-      const file = dialog.getByLabel('or a key file')
+      const file = dialog.getByLabel('Open a key file')
       await file.setInputFiles({ name: 'good.json', mimeType: 'application/json', buffer: Buffer.from(key) })
       await waitFor(
         'the file’s key in the text field',

@@ -177,7 +177,7 @@ it('saves a protected key only in encrypted files, with which a fresh browser co
   await showScreen(fresh, '#/node')
   await fresh.getByRole('button', { name: 'Import a key' }).click()
   const dialog = fresh.getByRole('dialog')
-  await dialog.getByLabel('or a key file').setInputFiles({ name: 'key.json', mimeType: 'application/json', buffer })
+  await dialog.getByLabel('Open a key file').setInputFiles({ name: 'key.json', mimeType: 'application/json', buffer })
   await dialog.getByRole('button', { name: 'Import the key' }).click()
   await dialog.getByText('This key file is encrypted').waitFor()
   await dialog.getByLabel('Passphrase').fill(OLD_PASSPHRASE)

@@ -44,7 +44,7 @@ export const nodeText = {
   saved: 'Key file saved.',
   importKey: 'Use another key',
   importText: 'Key text',
-  importFile: 'or a key file',
+  importFile: 'Open a key file…',
   /** The import of a key before the tab has joined. */
   firstImport: {
     title: 'Import a key',

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity'
   import { t } from '../../i18n'
   import { useApp } from '../../session/appContext'
   import { isHall, liveNodes, simulatedNodes } from './ringLayout'
@@ -43,6 +44,10 @@
     if (nodes.some(node => node.publicKey === publicKey)) picked = publicKey
     else router.go('#/alliances')
   }
+
+  const isShort = new MediaQuery('(max-height: 619px)')
+  /** A phone has no space below the simulation for a passphrase or a failure, and the shortest ones not even for a name. */
+  const isStepFirst = $derived(!session.live && (isShort.current || session.tab.phase === 'failed'))
 
   const isGoalsAddress = () => new URLSearchParams(repairHash(location.hash).query).get('open') === 'goals'
   let showsGoals = $derived(router.route.screen === 'now' && isGoalsAddress())
@@ -89,7 +94,7 @@
 <div
   class={[
     'live-screen',
-    { front: !session.live, backed: session.live && isBacked, explained: !isStudent && !isBacked }
+    { 'step-first': isStepFirst, backed: session.live && isBacked, explained: !isStudent && !isBacked }
   ]}
 >
   <header>
@@ -408,16 +413,15 @@
       content: ':';
     }
   }
-  /* The shortest phones cannot show both the simulation and the way in, so the way in comes first. */
-  @media (max-width: 719px) and (max-height: 619px) {
-    .front {
+  @media (max-width: 719px) {
+    .step-first {
       grid-template-areas: 'head head' 'step step' 'chain beside' 'clock clock' 'side side';
       grid-template-rows: auto auto auto 16rem auto;
     }
-    .front::before {
+    .step-first::before {
       content: none;
     }
-    .front .step {
+    .step-first .step {
       margin-block: var(--gap-1) var(--gap-4);
     }
   }

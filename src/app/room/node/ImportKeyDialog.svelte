@@ -88,8 +88,11 @@
         {...VERBATIM}
         aria-describedby="key-error"
       ></textarea>
-      <label for="key-file">{nodeText.importFile}</label>
-      <input id="key-file" type="file" onchange={readFile} />
+      <p>
+        <label class="button">
+          {nodeText.importFile}<input class="visually-hidden" type="file" onchange={readFile} />
+        </label>
+      </p>
       <label for="key-passphrase">{storageText.importPassphrase}</label>
       <input id="key-passphrase" type="password" autocomplete="off" bind:value={passphrase} />
       <p id="key-error" class="error" role="alert">{error}</p>
