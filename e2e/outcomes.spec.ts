@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { sharedBrowser } from './support/chromium'
 import { openDisclosure } from './support/disclosure'
-import { join, waitForStatus } from './support/node'
+import { waitForStatus } from './support/node'
 import { openPage, showScreen } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
@@ -26,7 +26,6 @@ async function joinAs(name: string, query: string): Promise<Page> {
   page.setDefaultTimeout(SOON_MS)
   await page.locator('input[autocomplete="nickname"]').fill(name)
   await page.locator('input[autocomplete="nickname"]').press('Enter')
-  await join(page)
   await waitForStatus(page, 'the registration', ({ registration }) => registration.registeredAt !== null, SOON_MS)
   return page
 }

@@ -34,7 +34,6 @@ async function joinAs(name: string, role: string, device: BrowserContextOptions)
   await showTab(page)
   await page.locator('input[autocomplete="nickname"]').fill(name)
   await page.locator('input[autocomplete="nickname"]').press('Enter')
-  await join(page)
   await waitForStatus(page, 'the registration', ({ registration }) => registration.registeredAt !== null, SOON_MS)
   return page
 }
