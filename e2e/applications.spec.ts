@@ -12,6 +12,7 @@ import { INSECURE_HOST, sharedBrowser } from './support/chromium'
 import { firstApplication } from './support/libraryGuide'
 import { joinTab } from './support/node'
 import { consoleOf, recordConsole, showScreen } from './support/page'
+import { allowPageError } from './support/pageErrors'
 import { scanQrCode } from './support/qrScanner'
 import { startReverseProxy } from './support/reverseProxy'
 import { unpackSample } from './support/samples'
@@ -336,6 +337,8 @@ describe('the examples', () => {
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
     const server = await serve({ dataDir: join(folder, 'data') })
     expect(await (await openInvitation(server)).getByText('Auction').count()).toBe(0)
+    // The example shows the error, and throws it again to stop its script.
+    allowPageError(/channels need rules version 9/)
     await enter(`${server.url}/examples/auction.html`, 'Ada', /rules.* 9/)
   })
 
