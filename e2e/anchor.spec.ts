@@ -142,7 +142,7 @@ it('tells a laptop and a phone that their server runs from a backup', async () =
       for (const page of pages) {
         await banner(page).getByText('The server’s data may be a backup').waitFor()
         await banner(page).getByRole('button', { name: /^Why/ }).click()
-        await page.getByRole('dialog').getByText('The operator starts a new room, or forces a restart.').waitFor()
+        await page.getByRole('dialog').getByText('The operator brings back the newest data').waitFor()
         expect(await auditView(page, 'a restored server')).toEqual([])
       }
     }
