@@ -198,7 +198,7 @@ it('shows what the server holds in every control whose change fails', async () =
   for (const label of boxes) await teacher.getByLabel(label).click()
   await pace.selectOption({ label: '8 s' })
   await press(teacher, /^Change$/)
-  await shows(teacher, 'The class did not respond')
+  await shows(teacher, 'Your last command got no reply')
   for (const label of boxes) await expect.poll(() => teacher.getByLabel(label).isChecked(), soon).toBe(false)
   await expect.poll(() => pace.inputValue(), soon).toBe(paceInForce)
 

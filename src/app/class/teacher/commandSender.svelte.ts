@@ -21,8 +21,8 @@ export class CommandSender {
     return failure === null
   }
 
-  /** Once the class is back, the screen shows what has arrived, and a notice of doubt is no longer true. */
+  /** The class may be back within a moment, so the notice changes but stays. A control would otherwise jump back unexplained. */
   noteReconnected(): void {
-    if ([teacherText.notSent, appText.unconfirmed].includes(this.notice)) this.notice = ''
+    if ([teacherText.notSent, appText.unconfirmed].includes(this.notice)) this.notice = teacherText.isBack
   }
 }

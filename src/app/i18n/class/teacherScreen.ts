@@ -9,6 +9,7 @@ export const teacherText = {
   shrink: 'Shrink the QR code',
   stillSending: 'Your command is still on its way. The network is slow.',
   notSent: 'The class did not respond. When it is back, this screen shows whether your command has arrived.',
+  isBack: 'Your last command got no reply. This screen is up to date, so repeat the command if it shows no change.',
   end: {
     sure: 'A question is still open. Ending the class closes it, and shows each student their score.',
     yes: 'End it now',
