@@ -1,8 +1,8 @@
 /** Measures what `apply` costs on a large state, without a network. */
 import { produce } from 'immer'
 import { StateMachine } from '#library/app/stateMachine'
-import { formatDuration, formatRatio } from './report'
-import type { Row } from './report'
+import { formatDuration, formatRatio } from './report.ts'
+import type { Row } from './report.ts'
 
 const OBJECTS = 100_000
 const ACTIONS = 10_000

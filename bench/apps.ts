@@ -11,10 +11,10 @@ import { startUserSite } from '#e2e/support/userSite'
 import { ensurePackageBuilt } from '#scripts/build/buildPackage.mjs'
 import type * as Library from '#server/library/library'
 import type { App, RunningLightNode } from '#server/library/library'
-import { appStateRows } from './appState'
-import { median } from './measure'
-import { formatDuration, formatNumber, formatRatio } from './report'
-import type { Report, Row } from './report'
+import { appStateRows } from './appState.ts'
+import { median } from './measure.ts'
+import { formatDuration, formatNumber, formatRatio } from './report.ts'
+import type { Report, Row } from './report.ts'
 
 const LIBRARY_URL = new URL('../program/library.mjs', import.meta.url).href
 const loadLibrary = async () => (await import(LIBRARY_URL)) as typeof Library

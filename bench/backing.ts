@@ -10,9 +10,9 @@ import { packWitness } from '#core/state/packedWitness'
 import { makeWitness } from '#core/state/witness'
 import { PackedWitness } from '#core/state/witnessSchema'
 import { LendingChain } from '#sim/testing/lendingChain'
-import { timeInterleaved } from './measure'
-import { formatDuration, formatNumber, formatRatio } from './report'
-import type { Report, Row } from './report'
+import { timeInterleaved } from './measure.ts'
+import { formatDuration, formatNumber, formatRatio } from './report.ts'
+import type { Report, Row } from './report.ts'
 
 const PROPOSERS = 32
 const MEMBERS = 300

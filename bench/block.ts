@@ -27,9 +27,9 @@ import type { NodeStore } from '#node/ports'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { openLevelStore } from '#platform/server/levelStore'
 import { workerThreadStarter } from '#platform/server/workerThread'
-import { timeInterleavedAsync } from './measure'
-import { formatDuration, formatRatio } from './report'
-import type { Report, Row } from './report'
+import { timeInterleavedAsync } from './measure.ts'
+import { formatDuration, formatRatio } from './report.ts'
+import type { Report, Row } from './report.ts'
 
 const TRANSFERS = 500
 /** The number of validators. The transfers in a block are divided among them as senders. */

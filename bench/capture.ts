@@ -4,8 +4,8 @@
  */
 import { DEFAULT_COMMITTEE_SIZE } from '#core/limits'
 import { Random } from '#sim/engine/random'
-import { formatNumber } from './report'
-import type { Report } from './report'
+import { formatNumber } from './report.ts'
+import type { Report } from './report.ts'
 
 const MEMBERS = 300
 const LAPS = 200_000

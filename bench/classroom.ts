@@ -18,11 +18,11 @@ import { startServer } from '#e2e/support/server'
 import type { RunningServer } from '#e2e/support/server'
 import { invitationUrl } from '#shared/classroom/classCode'
 import type { ClassUpdate } from '#shared/classroom/classroom'
-import { classApiOf, greetingOf } from './classApi'
-import { median } from './measure'
-import { formatDuration, formatNumber, formatRatio } from './report'
-import type { Report, Row } from './report'
-import { processesOf, threadTimes } from './threads'
+import { classApiOf, greetingOf } from './classApi.ts'
+import { median } from './measure.ts'
+import { formatDuration, formatNumber, formatRatio } from './report.ts'
+import type { Report, Row } from './report.ts'
+import { processesOf, threadTimes } from './threads.ts'
 
 const SIZES = (process.env['QUORUMBLE_CLASS'] ?? '6,8,16').split(',').map(Number)
 /**

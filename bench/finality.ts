@@ -8,9 +8,9 @@ import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { STANDARD } from '#sim/engine/scenario'
 import type { Scenario } from '#sim/engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '#sim/engine/simulation'
-import { median } from './measure'
-import { formatNumber, formatRatio } from './report'
-import type { Report, Row } from './report'
+import { median } from './measure.ts'
+import { formatNumber, formatRatio } from './report.ts'
+import type { Report, Row } from './report.ts'
 
 const LATENCY_MS = 50
 const MIN_FINALITY_MS = 3 * LATENCY_MS

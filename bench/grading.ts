@@ -4,8 +4,8 @@ import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { zipSync } from 'fflate'
-import { formatDuration } from './report'
-import type { Report } from './report'
+import { formatDuration } from './report.ts'
+import type { Report } from './report.ts'
 
 const solution = (id: string): string =>
   readFileSync(new URL(`../public/protocols/exercises/${id}.solution.js`, import.meta.url), 'utf8')

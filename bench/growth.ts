@@ -7,7 +7,7 @@ import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '#sim/engine/modelVrf'
 import { createScenario } from '#sim/engine/scenario'
 import { Simulation } from '#sim/engine/simulation'
-import type { Report } from './report'
+import type { Report } from './report.ts'
 
 const NODES = 10
 const INTERVAL_MS = 2000

@@ -18,8 +18,8 @@ import { EMPTY_BATCH } from '#node/ports'
 import { findFreePort } from '#platform/server/freePort'
 import { openLevelStore } from '#platform/server/levelStore'
 import { programFile } from '#scripts/build/testPrograms.mjs'
-import { formatNumber, formatRatio } from './report'
-import type { Report } from './report'
+import { formatNumber, formatRatio } from './report.ts'
+import type { Report } from './report.ts'
 
 /**
  * The number of real blocks in the chain. It is enough for a first state snapshot, so the server

@@ -10,8 +10,8 @@ import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MODEL_VRF } from '#sim/engine/modelVrf'
 import { createScenario } from '#sim/engine/scenario'
 import { Simulation } from '#sim/engine/simulation'
-import { formatNumber, formatRatio } from './report'
-import type { Report, Row } from './report'
+import { formatNumber, formatRatio } from './report.ts'
+import type { Report, Row } from './report.ts'
 
 const VISITORS = 9
 const SEEDS = [1, 2, 3]

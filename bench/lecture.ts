@@ -6,8 +6,8 @@ import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { DEFAULT_ROOM, measureLecture } from '#sim/testing/lectures'
 import type { LectureResult } from '#sim/testing/lectures'
 import { MODEL_VRF } from '#sim/engine/modelVrf'
-import { formatNumber } from './report'
-import type { Report, Row } from './report'
+import { formatNumber } from './report.ts'
+import type { Report, Row } from './report.ts'
 
 const SEEDS = [1, 2, 3]
 const LECTURE_MS = 540_000

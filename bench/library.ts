@@ -13,9 +13,9 @@ import { longChain } from '#e2e/support/longChain'
 import { startServer } from '#e2e/support/server'
 import type { ServerOptions } from '#e2e/support/server'
 import { startUserSite } from '#e2e/support/userSite'
-import { median } from './measure'
-import { formatDuration, formatNumber, formatRatio } from './report'
-import type { Report, Row } from './report'
+import { median } from './measure.ts'
+import { formatDuration, formatNumber, formatRatio } from './report.ts'
+import type { Report, Row } from './report.ts'
 
 const CHAIN = { blocks: 10_001, agents: 100, validators: 32, changes: 0, replaced: 0, rotates: true }
 /** The number of fresh browser profiles per room. Each makes a first visit and a return visit. */

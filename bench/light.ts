@@ -16,9 +16,9 @@ import { prove } from '#core/proofs/prove'
 import { StateProof } from '#core/proofs/proofSchema'
 import { signerAt } from '#core/testing/network'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { median } from './measure'
-import { formatDuration, formatNumber, formatRatio } from './report'
-import type { Report, Row } from './report'
+import { median } from './measure.ts'
+import { formatDuration, formatNumber, formatRatio } from './report.ts'
+import type { Report, Row } from './report.ts'
 
 const FOUNDERS = 30
 const BLOCKS = 10_000

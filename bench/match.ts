@@ -13,8 +13,8 @@ import { DEFAULT_MATCH } from '#shared/match/rules'
 import { houseEntrant, runMatch } from '#shared/match/runMatch'
 import { openScriptsInProcess } from '#platform/sandbox/testing/inProcess'
 import { playSeed } from '#sim/match/match'
-import { formatRatio } from './report'
-import type { Report, Row } from './report'
+import { formatRatio } from './report.ts'
+import type { Report, Row } from './report.ts'
 
 const sourceOf = (name: string): string => readFileSync(new URL(`../public/agents/${name}.js`, import.meta.url), 'utf8')
 const copies = (count: number, name: string, script = sourceOf(name)): Entrant[] =>

@@ -7,9 +7,9 @@ import { launchBrowser } from '#e2e/support/chromium'
 import { joinTab, status, waitForStatus } from '#e2e/support/node'
 import { hideTab, showScreen, showTab } from '#e2e/support/page'
 import { startServer } from '#e2e/support/server'
-import { median } from './measure'
-import { formatDuration, formatRatio } from './report'
-import type { Report } from './report'
+import { median } from './measure.ts'
+import { formatDuration, formatRatio } from './report.ts'
+import type { Report } from './report.ts'
 
 const BLOCK_INTERVAL_MS = 1000
 /** The author and two viewers, unless `--tabs` asks for more. */

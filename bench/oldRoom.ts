@@ -22,10 +22,10 @@ import { startServer } from '#e2e/support/server'
 import type { RunningServer } from '#e2e/support/server'
 import { SNAPSHOT_EVERY } from '#node/storage/snapshotManager'
 import { writeOldRoom } from '#scripts/test/fixtures/oldRoom'
-import { formatDuration, formatNumber, formatRatio } from './report'
-import type { Report, Row } from './report'
-import { processesOf, threadTimes } from './threads'
-import { Windows } from './windows'
+import { formatDuration, formatNumber, formatRatio } from './report.ts'
+import type { Report, Row } from './report.ts'
+import { processesOf, threadTimes } from './threads.ts'
+import { Windows } from './windows.ts'
 
 /** A hundred visitors a day for four years. */
 const DEFAULT_VISITORS = 146_000

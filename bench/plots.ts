@@ -14,9 +14,9 @@ import { PlotFile } from '#node/runtime/plots/plotFile'
 import type { LeafScanner, PageGenerator } from '#node/runtime/plots/plotFile'
 import type { PlotThread } from '#node/runtime/plots/plotService'
 import { openPlotFolder } from '#platform/server/plotFolder'
-import { timeInterleaved, timeInterleavedAsync } from './measure'
-import { formatDuration, formatRatio } from './report'
-import type { Report } from './report'
+import { timeInterleaved, timeInterleavedAsync } from './measure.ts'
+import { formatDuration, formatRatio } from './report.ts'
+import type { Report } from './report.ts'
 
 const BUDGET_MS = 8_000
 /**

@@ -5,9 +5,9 @@
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { createScenario } from '#sim/engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '#sim/engine/simulation'
-import { timeOnce } from './measure'
-import { formatNumber, formatRatio } from './report'
-import type { Report, Row } from './report'
+import { timeOnce } from './measure.ts'
+import { formatNumber, formatRatio } from './report.ts'
+import type { Report, Row } from './report.ts'
 
 const SIZES = [4, 10, 30, 50]
 /**

@@ -25,8 +25,8 @@ import type { MessageOf } from '#core/encoding/wire'
 import { Ingress, isRejection } from '#node/network/ingress'
 import type { ReplyName, RequestName } from '#node/base/messages'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { formatDuration } from './report'
-import type { Report, Row } from './report'
+import { formatDuration } from './report.ts'
+import type { Report, Row } from './report.ts'
 
 const BLOCKS = 10_000
 const VALIDATORS = 30

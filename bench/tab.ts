@@ -9,9 +9,9 @@ import type { LightSyncStats } from '#e2e/support/lightTab'
 import { longChain } from '#e2e/support/longChain'
 import { startServer } from '#e2e/support/server'
 import { startWireMeter } from '#e2e/support/wireMeter'
-import { median } from './measure'
-import { formatDuration, formatNumber, formatRatio } from './report'
-import type { Report, Row } from './report'
+import { median } from './measure.ts'
+import { formatDuration, formatNumber, formatRatio } from './report.ts'
+import type { Report, Row } from './report.ts'
 
 const CHAIN = { blocks: 10_001, agents: 1_000, validators: 30, changes: 10, replaced: 3 }
 /**

@@ -9,11 +9,11 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 import { status, waitForStatus } from '#e2e/support/node'
 import { startServer } from '#e2e/support/server'
-import { formatDuration, formatNumber } from './report'
-import type { Report, Row } from './report'
-import { processesOf, threadTimes } from './threads'
-import type { ThreadTime } from './threads'
-import { Windows } from './windows'
+import { formatDuration, formatNumber } from './report.ts'
+import type { Report, Row } from './report.ts'
+import { processesOf, threadTimes } from './threads.ts'
+import type { ThreadTime } from './threads.ts'
+import { Windows } from './windows.ts'
 
 const TABS = 4
 const BLOCK_INTERVAL_MS = 2000

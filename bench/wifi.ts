@@ -4,8 +4,8 @@ import { MODEL_VRF } from '#sim/engine/modelVrf'
 import { slowClassRun } from '#sim/faults/wifiMix'
 import { DEFAULT_ROOM, measureRun } from '#sim/testing/lectures'
 import type { LectureResult } from '#sim/testing/lectures'
-import { formatNumber } from './report'
-import type { Report, Row } from './report'
+import { formatNumber } from './report.ts'
+import type { Report, Row } from './report.ts'
 
 const SEEDS = [1, 2, 3]
 const CLASS_SIZES = [12, 30, 100]

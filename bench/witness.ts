@@ -23,8 +23,8 @@ import { makeWitness } from '#core/state/witness'
 import { headerOver } from '#core/testing/lightChain'
 import { compose, createNetwork, makeBlock, voteFor } from '#core/testing/network'
 import { encodeMessage } from '#core/encoding/wire'
-import { formatNumber, formatRatio } from './report'
-import type { Report, Row } from './report'
+import { formatNumber, formatRatio } from './report.ts'
+import type { Report, Row } from './report.ts'
 
 const ROOMS = [10, 100, 1000].flatMap(agents => [4, 30].map(voting => ({ agents, voting: Math.min(agents, voting) })))
 /** The height of the parent block, long after most agents have left. */

@@ -9,8 +9,8 @@ import { plantBug, REFERENCE_PROTOCOLS } from '#shared/workbench/referenceProtoc
 import { DEFAULT_RUNS, type PlantedBug } from '#shared/workbench/workbench'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
 import { check } from '#workbench/check'
-import { median } from './measure'
-import type { Report, Row } from './report'
+import { median } from './measure.ts'
+import type { Report, Row } from './report.ts'
 
 /** The runs of each unchanged protocol, ten times as many as a search makes by default. */
 const REFERENCE_RUNS = 20_000

@@ -6,9 +6,9 @@ import type { Page } from 'playwright-core'
 import { launchBrowser } from '#e2e/support/chromium'
 import { openPage } from '#e2e/support/page'
 import { startStaticServer } from '#e2e/support/staticServer'
-import { median } from './measure'
-import { formatDuration, formatRatio } from './report'
-import type { Report, Row } from './report'
+import { median } from './measure.ts'
+import { formatDuration, formatRatio } from './report.ts'
+import type { Report, Row } from './report.ts'
 
 const ADDRESS = '#/lab/workbench/raft/figure-8'
 /** The link is opened this often, each time with an empty cache. */

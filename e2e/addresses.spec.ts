@@ -2,13 +2,13 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { joinTab, waitForStatus } from './support/node'
-import { openPage, showScreen } from './support/page'
-import { reporter } from './support/report'
-import { startServer, type RunningServer } from './support/server'
-import { teacherUrlOf } from './support/teacherUrl'
-import { waitFor } from './support/wait'
+import { sharedBrowser } from './support/chromium.ts'
+import { joinTab, waitForStatus } from './support/node.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { reporter } from './support/report.ts'
+import { startServer, type RunningServer } from './support/server.ts'
+import { teacherUrlOf } from './support/teacherUrl.ts'
+import { waitFor } from './support/wait.ts'
 
 const SHOWN_MS = 30_000
 

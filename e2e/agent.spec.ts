@@ -5,16 +5,16 @@
  */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { audit } from './support/axe'
-import { sharedBrowser } from './support/chromium'
-import { openDisclosure } from './support/disclosure'
-import { status, waitForStatus } from './support/node'
-import { consoleOf, openPage } from './support/page'
-import { allowPageError } from './support/pageErrors'
-import { reporter } from './support/report'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { waitFor } from './support/wait'
+import { audit } from './support/axe.ts'
+import { sharedBrowser } from './support/chromium.ts'
+import { openDisclosure } from './support/disclosure.ts'
+import { status, waitForStatus } from './support/node.ts'
+import { consoleOf, openPage } from './support/page.ts'
+import { allowPageError } from './support/pageErrors.ts'
+import { reporter } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { waitFor } from './support/wait.ts'
 
 const BLOCK_INTERVAL_MS = 1000
 const JOIN_MS = 30_000

@@ -1,12 +1,12 @@
 /** Tests that a user who is alone can form an alliance, with a server and on a static host. */
 import type { Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { joinTab, serverStatus } from './support/node'
-import { showScreen } from './support/page'
-import { withReport } from './support/report'
-import { startServer } from './support/server'
-import { withoutServer } from './support/withoutServer'
+import { sharedBrowser } from './support/chromium.ts'
+import { joinTab, serverStatus } from './support/node.ts'
+import { showScreen } from './support/page.ts'
+import { withReport } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 const visit = withoutServer()
 

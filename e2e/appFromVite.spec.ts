@@ -1,13 +1,13 @@
 /** Builds a React and a Svelte project from the installed package as the guide says, and tries each result. */
 import { readFile } from 'node:fs/promises'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { appIn, openFile } from './support/apps'
-import { buildWithVite, installBundlers } from './support/bundlers'
-import { install } from './support/installed'
-import type { Installed } from './support/installed'
-import { viteSettings } from './support/libraryGuide'
-import { openPage } from './support/page'
-import { withoutServer } from './support/withoutServer'
+import { appIn, openFile } from './support/apps.ts'
+import { buildWithVite, installBundlers } from './support/bundlers.ts'
+import { install } from './support/installed.ts'
+import type { Installed } from './support/installed.ts'
+import { viteSettings } from './support/libraryGuide.ts'
+import { openPage } from './support/page.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 const COUNTER = `import { startNode } from 'quorumble/browser'
 const node = await startNode({ join: 'http://127.0.0.1:8080' })

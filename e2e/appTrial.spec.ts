@@ -1,11 +1,11 @@
 /** Tries applications with two players on the Apps screen. */
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
-import { appIn, openFile, releasedExample, repaintFirstPixel, waitAcrossRestart } from './support/apps'
-import { audit } from './support/axe'
-import { firstApplication } from './support/libraryGuide'
-import { openPage, showScreen } from './support/page'
-import { withoutServer } from './support/withoutServer'
+import { appIn, openFile, releasedExample, repaintFirstPixel, waitAcrossRestart } from './support/apps.ts'
+import { audit } from './support/axe.ts'
+import { firstApplication } from './support/libraryGuide.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 const AUCTION = firstApplication('http://127.0.0.1:8080')
 const lineOf = (html: string, text: string) => html.split('\n').findIndex(line => line.includes(text)) + 1

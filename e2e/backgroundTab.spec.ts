@@ -1,7 +1,7 @@
 /** Checks the emulation of background tabs, on which the tests with many tabs rely. */
 import { expect, it, onTestFinished } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { openPage } from './support/page'
+import { sharedBrowser } from './support/chromium.ts'
+import { openPage } from './support/page.ts'
 
 it('runs a held animation frame once when the tab is shown, unless the page cancels it first', async () => {
   const context = await (await sharedBrowser()).newContext()

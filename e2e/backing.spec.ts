@@ -1,12 +1,12 @@
 /** In a room with backing, a phone that only watches loves a meme, and both screens show what its ticket wins. */
 import type { Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
-import { auditView } from './support/axe'
-import { sharedBrowser } from './support/chromium'
-import { openPage, showScreen } from './support/page'
-import { withReport } from './support/report'
-import { startServer } from './support/server'
-import { waitFor } from './support/wait'
+import { auditView } from './support/axe.ts'
+import { sharedBrowser } from './support/chromium.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { withReport } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import { waitFor } from './support/wait.ts'
 
 const BLOCK_INTERVAL_MS = 700
 const LAYOUT_MS = 10_000

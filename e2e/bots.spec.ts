@@ -1,13 +1,13 @@
 /** Tests that the bots answer a visitor who is alone, in the room that a newcomer gets by default. */
 import type { Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
-import { audit } from './support/axe'
-import { sharedBrowser } from './support/chromium'
-import { openPage } from './support/page'
-import { withReport } from './support/report'
-import { startServer } from './support/server'
-import { scaleTimeout } from './support/wait'
-import { withoutServer } from './support/withoutServer'
+import { audit } from './support/axe.ts'
+import { sharedBrowser } from './support/chromium.ts'
+import { openPage } from './support/page.ts'
+import { withReport } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import { scaleTimeout } from './support/wait.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 /** The timeout for the bots to join and get their votes, or to publish a meme. */
 const BOTS_MS = 60_000

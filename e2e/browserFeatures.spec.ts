@@ -2,14 +2,14 @@
 import { createServer } from 'node:http'
 import type { Browser, BrowserContext, BrowserContextOptions } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import { launchBrowser, sharedBrowser } from './support/chromium'
-import { join, waitForStatus } from './support/node'
-import { openPage, showScreen } from './support/page'
-import { allowPageError } from './support/pageErrors'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { invitationHashOf } from './support/teacherUrl'
-import { waitFor } from './support/wait'
+import { launchBrowser, sharedBrowser } from './support/chromium.ts'
+import { join, waitForStatus } from './support/node.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { allowPageError } from './support/pageErrors.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { invitationHashOf } from './support/teacherUrl.ts'
+import { waitFor } from './support/wait.ts'
 
 const SOON_MS = 40_000
 

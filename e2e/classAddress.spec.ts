@@ -1,9 +1,9 @@
 /** Checks that the projector view, its QR code and the teacher's screen offer one working address. */
 import { get } from 'node:http'
 import { expect, it, onTestFinished } from 'vitest'
-import { Classroom } from './support/classroom'
-import { scanQrCode } from './support/qrScanner'
-import { startServer } from './support/server'
+import { Classroom } from './support/classroom.ts'
+import { scanQrCode } from './support/qrScanner.ts'
+import { startServer } from './support/server.ts'
 
 /** Returns the status with which the class API on loopback answers a request for this host name. */
 const statusUnder = (host: string, serverUrl: string): Promise<number | undefined> =>

@@ -1,16 +1,16 @@
 /** Tests that an application fills a student's phone, and keeps running whatever happens in the class. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { expectInView, SHORT_PHONE, statusLineOf } from './support/appOnPhone'
-import { auditView } from './support/axe'
-import { INSECURE_HOST } from './support/chromium'
-import { Classroom, FINAL_MS, press, tabTo } from './support/classroom'
-import { status, waitForStatus } from './support/node'
-import { hideTab, showTab } from './support/page'
-import { reporter } from './support/report'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { askPrepared, prepareQuestions } from './support/teacher'
+import { expectInView, SHORT_PHONE, statusLineOf } from './support/appOnPhone.ts'
+import { auditView } from './support/axe.ts'
+import { INSECURE_HOST } from './support/chromium.ts'
+import { Classroom, FINAL_MS, press, tabTo } from './support/classroom.ts'
+import { status, waitForStatus } from './support/node.ts'
+import { hideTab, showTab } from './support/page.ts'
+import { reporter } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { askPrepared, prepareQuestions } from './support/teacher.ts'
 
 const SIDEWAYS = { width: 844, height: 340 }
 const LAPTOP = { width: 1280, height: 720 }

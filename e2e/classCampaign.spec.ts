@@ -1,12 +1,12 @@
 /** A class campaigns in a room with backing. One student posts a meme, and a phone that only watches loves it. */
 import { expect, it, onTestFinished } from 'vitest'
-import { auditView } from './support/axe'
-import { Classroom, press } from './support/classroom'
-import { status } from './support/node'
-import { showScreen } from './support/page'
-import { withReport } from './support/report'
-import { startServer } from './support/server'
-import { waitForResult } from './support/teacher'
+import { auditView } from './support/axe.ts'
+import { Classroom, press } from './support/classroom.ts'
+import { status } from './support/node.ts'
+import { showScreen } from './support/page.ts'
+import { withReport } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import { waitForResult } from './support/teacher.ts'
 
 /** A name is text, whatever it looks like. */
 const AUTHOR = '<b>Ada</b>'

@@ -1,12 +1,12 @@
 /** Checks what a student's phone downloads on plain http, where a whole class shares one Wi-Fi. */
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { INSECURE_HOST } from './support/chromium'
-import { Classroom, FINAL_MS, PHONE } from './support/classroom'
-import { status, waitForStatus } from './support/node'
-import { showScreen } from './support/page'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { startWireMeter } from './support/wireMeter'
+import { INSECURE_HOST } from './support/chromium.ts'
+import { Classroom, FINAL_MS, PHONE } from './support/classroom.ts'
+import { status, waitForStatus } from './support/node.ts'
+import { showScreen } from './support/page.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { startWireMeter } from './support/wireMeter.ts'
 
 /** Everything up to the join form, with the node's worker and all headers. */
 const JOIN_FORM_BUDGET_BYTES = 777_000

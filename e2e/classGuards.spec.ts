@@ -1,9 +1,9 @@
 /** Tests a class against a flood of throw-away keys and against the pages of other sites. */
 import { createHash, generateKeyPairSync, sign } from 'node:crypto'
 import { expect, it, onTestFinished } from 'vitest'
-import { launchBrowser } from './support/chromium'
-import { Classroom } from './support/classroom'
-import { startServer } from './support/server'
+import { launchBrowser } from './support/chromium.ts'
+import { Classroom } from './support/classroom.ts'
+import { startServer } from './support/server.ts'
 
 /** The number of places in a class, as docs/guides/teaching.md states it. */
 const MAX_STUDENTS = 320

@@ -1,13 +1,13 @@
 /** Tests a class of 300 on the projector, on the teacher's screen and on a phone. */
 import { expect, it, onTestFinished } from 'vitest'
-import { appIn, BURST, LIST, openFile } from './support/apps'
-import { auditView } from './support/axe'
-import { Classroom, PHONE, press } from './support/classroom'
-import { startCrowd } from './support/crowd'
-import { showTab } from './support/page'
-import { scanQrCode } from './support/qrScanner'
-import { startServer } from './support/server'
-import { downloadResults, waitForResult } from './support/teacher'
+import { appIn, BURST, LIST, openFile } from './support/apps.ts'
+import { auditView } from './support/axe.ts'
+import { Classroom, PHONE, press } from './support/classroom.ts'
+import { startCrowd } from './support/crowd.ts'
+import { showTab } from './support/page.ts'
+import { scanQrCode } from './support/qrScanner.ts'
+import { startServer } from './support/server.ts'
+import { downloadResults, waitForResult } from './support/teacher.ts'
 
 /** Two cores cannot run a committee of 32 beside a browser and the other specs. */
 const SEATS = 8

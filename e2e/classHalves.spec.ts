@@ -1,12 +1,12 @@
 /** Tests the halves of a split while students come and go between choosing the experiment and running it. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { Classroom, press, VOTES_MS } from './support/classroom'
-import { reporter } from './support/report'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { waitForResult } from './support/teacher'
-import { waitFor } from './support/wait'
+import { Classroom, press, VOTES_MS } from './support/classroom.ts'
+import { reporter } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { waitForResult } from './support/teacher.ts'
+import { waitFor } from './support/wait.ts'
 
 const NAMES = ['Anna', 'Ben', 'Cy', 'Dee', 'Eli', 'Fay']
 const CLASS_REQUESTS = /\/api\/class/

@@ -4,16 +4,16 @@
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { INSECURE_HOST } from './support/chromium'
-import { Classroom, FINAL_MS, PHONE, press, VOTES_MS } from './support/classroom'
-import { serverStatus } from './support/node'
-import { hideTab, showTab } from './support/page'
-import { reporter } from './support/report'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { lockPhone } from './support/tabFaults'
-import { askPrepared, prepareQuestions } from './support/teacher'
-import { waitFor } from './support/wait'
+import { INSECURE_HOST } from './support/chromium.ts'
+import { Classroom, FINAL_MS, PHONE, press, VOTES_MS } from './support/classroom.ts'
+import { serverStatus } from './support/node.ts'
+import { hideTab, showTab } from './support/page.ts'
+import { reporter } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { lockPhone } from './support/tabFaults.ts'
+import { askPrepared, prepareQuestions } from './support/teacher.ts'
+import { waitFor } from './support/wait.ts'
 
 const NAMES = ['Ada', 'Ben', 'Cy', 'Dee']
 

@@ -4,12 +4,12 @@
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { Classroom, CODE_FIELD, press, VOTES_MS } from './support/classroom'
-import { serverStatus, status } from './support/node'
-import { hideTab, openPage, showTab } from './support/page'
-import { FAST_INTERVAL_MS, startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { waitFor } from './support/wait'
+import { Classroom, CODE_FIELD, press, VOTES_MS } from './support/classroom.ts'
+import { serverStatus, status } from './support/node.ts'
+import { hideTab, openPage, showTab } from './support/page.ts'
+import { FAST_INTERVAL_MS, startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { waitFor } from './support/wait.ts'
 
 const PERSIAN = 'علی\u200Cرضا'
 const LONG = 'María 👩\u200D💻 del Carmen Fernández de la Torre'

@@ -3,13 +3,13 @@
  * founded the room is the host.
  */
 import { describe, expect, it } from 'vitest'
-import { press } from './support/classroom'
-import { joinTab, status, waitForStatus } from './support/node'
-import { showTab, hideTab, openPage } from './support/page'
-import { askPrepared, downloadResults, prepareQuestions, waitForResult } from './support/teacher'
-import { translate } from './support/translator'
-import { waitFor } from './support/wait'
-import { withoutServer } from './support/withoutServer'
+import { press } from './support/classroom.ts'
+import { joinTab, status, waitForStatus } from './support/node.ts'
+import { showTab, hideTab, openPage } from './support/page.ts'
+import { askPrepared, downloadResults, prepareQuestions, waitForResult } from './support/teacher.ts'
+import { translate } from './support/translator.ts'
+import { waitFor } from './support/wait.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 const STUDENTS = 3
 /** The timeout for a tab to register and become a validator in the next epoch. */

@@ -1,12 +1,12 @@
 /** Tests students' own files in a class on plain http: their keyboard, their store, their errors and their harm. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { SHORT_PHONE } from './support/appOnPhone'
-import { appIn, openFile, waitAcrossRestart } from './support/apps'
-import { INSECURE_HOST } from './support/chromium'
-import { Classroom, press } from './support/classroom'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
+import { SHORT_PHONE } from './support/appOnPhone.ts'
+import { appIn, openFile, waitAcrossRestart } from './support/apps.ts'
+import { INSECURE_HOST } from './support/chromium.ts'
+import { Classroom, press } from './support/classroom.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
 
 let server: RunningServer
 let room: Classroom

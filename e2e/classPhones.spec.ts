@@ -1,16 +1,16 @@
 /** Tests that phones vote in a class, can choose to watch, and resume after they were locked. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { audit } from './support/axe'
-import { sharedBrowser } from './support/chromium'
-import { Classroom, CODE_FIELD, PHONE, press, VOTES_MS } from './support/classroom'
-import { serverStatus, status, waitForStatus } from './support/node'
-import { stopDrawing, openPage, showTab } from './support/page'
-import { reporter } from './support/report'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { freezePhone } from './support/tabFaults'
-import { waitFor } from './support/wait'
+import { audit } from './support/axe.ts'
+import { sharedBrowser } from './support/chromium.ts'
+import { Classroom, CODE_FIELD, PHONE, press, VOTES_MS } from './support/classroom.ts'
+import { serverStatus, status, waitForStatus } from './support/node.ts'
+import { stopDrawing, openPage, showTab } from './support/page.ts'
+import { reporter } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { freezePhone } from './support/tabFaults.ts'
+import { waitFor } from './support/wait.ts'
 
 /** The timeout for a silent validator's last heartbeat to expire, or for it to be chosen again. */
 const SET_CHANGE_MS = 120_000

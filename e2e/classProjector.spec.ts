@@ -1,10 +1,10 @@
 /** Tests the projector and a phone in a small class, whose teacher adds simulated students as voters. */
 import { expect, it, onTestFinished } from 'vitest'
-import { audit } from './support/axe'
-import { Classroom, press, VOTES_MS } from './support/classroom'
-import { startServer } from './support/server'
-import { waitForResult } from './support/teacher'
-import { scaleTimeout } from './support/wait'
+import { audit } from './support/axe.ts'
+import { Classroom, press, VOTES_MS } from './support/classroom.ts'
+import { startServer } from './support/server.ts'
+import { waitForResult } from './support/teacher.ts'
+import { scaleTimeout } from './support/wait.ts'
 
 it('shows missing votes, keeps the question and the chain in view, explains a wrong prediction, and clears the question at the end', async () => {
   const server = await startServer({ intervalMs: 1000 })

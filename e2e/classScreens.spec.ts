@@ -1,15 +1,15 @@
 /** Tests that the projector and a phone stay useful while a class joins and its phones lock. */
 import type { Browser, Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
-import { audit } from './support/axe'
-import { INSECURE_HOST, sharedBrowser } from './support/chromium'
-import { Classroom, PHONE, press } from './support/classroom'
-import type { TeachersBoard } from './support/classroom'
-import { startCrowd } from './support/crowd'
-import { hideTab, openPage, showScreen, showTab } from './support/page'
-import { scanQrCode } from './support/qrScanner'
-import { startServer } from './support/server'
-import { waitFor } from './support/wait'
+import { audit } from './support/axe.ts'
+import { INSECURE_HOST, sharedBrowser } from './support/chromium.ts'
+import { Classroom, PHONE, press } from './support/classroom.ts'
+import type { TeachersBoard } from './support/classroom.ts'
+import { startCrowd } from './support/crowd.ts'
+import { hideTab, openPage, showScreen, showTab } from './support/page.ts'
+import { scanQrCode } from './support/qrScanner.ts'
+import { startServer } from './support/server.ts'
+import { waitFor } from './support/wait.ts'
 
 /** The time for a crowd to start and fill the committee, or for a phone's turn to come and go. */
 const CROWD_MS = 150_000

@@ -3,12 +3,12 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { appIn } from './support/apps'
-import { Classroom, FINAL_MS, PHONE, press } from './support/classroom'
-import { FAST_INTERVAL_MS, startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { askPrepared, downloadResults, prepareQuestions } from './support/teacher'
-import { waitFor } from './support/wait'
+import { appIn } from './support/apps.ts'
+import { Classroom, FINAL_MS, PHONE, press } from './support/classroom.ts'
+import { FAST_INTERVAL_MS, startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { askPrepared, downloadResults, prepareQuestions } from './support/teacher.ts'
+import { waitFor } from './support/wait.ts'
 
 const SMALL_PHONE = { ...PHONE, viewport: { width: 390, height: 664 } }
 

@@ -1,13 +1,13 @@
 /** Tests the projector's copy of an application for each half of a split room, with two phones and four simulated students. */
 import type { FrameLocator, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { appIn } from './support/apps'
-import { auditView } from './support/axe'
-import { Classroom, FINAL_MS, PHONE, press, VOTES_MS } from './support/classroom'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { waitForResult } from './support/teacher'
-import { waitFor } from './support/wait'
+import { appIn } from './support/apps.ts'
+import { auditView } from './support/axe.ts'
+import { Classroom, FINAL_MS, PHONE, press, VOTES_MS } from './support/classroom.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { waitForResult } from './support/teacher.ts'
+import { waitFor } from './support/wait.ts'
 
 const SIZE = 24
 const SIMULATED = 4

@@ -1,14 +1,14 @@
 /** Takes a group of three through two lessons on the teacher's screen, and then opens a new group. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { audit } from './support/axe'
-import { Classroom, FINAL_MS, PHONE, press } from './support/classroom'
-import { scanQrCode } from './support/qrScanner'
-import { reporter } from './support/report'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { askPrepared, downloadPastClass, downloadResults, downloadTerm, prepareQuestions } from './support/teacher'
-import { scaleTimeout, waitFor } from './support/wait'
+import { audit } from './support/axe.ts'
+import { Classroom, FINAL_MS, PHONE, press } from './support/classroom.ts'
+import { scanQrCode } from './support/qrScanner.ts'
+import { reporter } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { askPrepared, downloadPastClass, downloadResults, downloadTerm, prepareQuestions } from './support/teacher.ts'
+import { scaleTimeout, waitFor } from './support/wait.ts'
 
 let server: RunningServer
 let room: Classroom

@@ -1,12 +1,12 @@
 /** Tests an anchored class in which nine of ten phones vanish without a goodbye, and later return (R23). */
 import { expect, it, onTestFinished } from 'vitest'
-import { Classroom, FINAL_MS, VOTES_MS } from './support/classroom'
-import { hashAt, serverStatus, waitForStatus } from './support/node'
-import { stopDrawing } from './support/page'
-import { withReport } from './support/report'
-import { startServer } from './support/server'
-import { freezePhone } from './support/tabFaults'
-import { waitFor } from './support/wait'
+import { Classroom, FINAL_MS, VOTES_MS } from './support/classroom.ts'
+import { hashAt, serverStatus, waitForStatus } from './support/node.ts'
+import { stopDrawing } from './support/page.ts'
+import { withReport } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import { freezePhone } from './support/tabFaults.ts'
+import { waitFor } from './support/wait.ts'
 
 const NAMES = ['Ada', 'Ben', 'Cleo', 'Dev', 'Eli', 'Fay', 'Gus', 'Hana', 'Ivo', 'Jun']
 const ALL_VOTE = '10 of 10 devices vote on blocks'

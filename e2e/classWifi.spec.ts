@@ -1,15 +1,15 @@
 /** Holds a class in which requests and replies get lost, and a network or a proxy gets in the way. */
 import type { Page, Request } from 'playwright-core'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { appIn } from './support/apps'
-import { Classroom, FINAL_MS, press } from './support/classroom'
-import { startFilterProxy } from './support/filterProxy'
-import { serverStatus } from './support/node'
-import { showScreen } from './support/page'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { askPrepared, downloadResults, prepareQuestions, showPreparedQuestions } from './support/teacher'
-import { scaleTimeout } from './support/wait'
+import { appIn } from './support/apps.ts'
+import { Classroom, FINAL_MS, press } from './support/classroom.ts'
+import { startFilterProxy } from './support/filterProxy.ts'
+import { serverStatus } from './support/node.ts'
+import { showScreen } from './support/page.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { askPrepared, downloadResults, prepareQuestions, showPreparedQuestions } from './support/teacher.ts'
+import { scaleTimeout } from './support/wait.ts'
 
 const PHONE = {
   viewport: { width: 390, height: 664 },

@@ -4,12 +4,12 @@
  */
 import type { BrowserContext, Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
-import { INSECURE_HOST } from './support/chromium'
-import { hashAt, joinTab, status, waitForStatus } from './support/node'
-import { hideTab, openPage, showScreen, showTab } from './support/page'
-import { crashTab } from './support/tabFaults'
-import { scaleTimeout, waitFor } from './support/wait'
-import { withoutServer } from './support/withoutServer'
+import { INSECURE_HOST } from './support/chromium.ts'
+import { hashAt, joinTab, status, waitForStatus } from './support/node.ts'
+import { hideTab, openPage, showScreen, showTab } from './support/page.ts'
+import { crashTab } from './support/tabFaults.ts'
+import { scaleTimeout, waitFor } from './support/wait.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 /** The timeout for nodes to enter or leave the validator set, which takes up to 16 blocks in a testnet. */
 const SET_CHANGE_MS = 90_000

@@ -2,13 +2,13 @@
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { programFile } from '#scripts/build/testPrograms.mjs'
-import { auditView } from './support/axe'
-import { sharedBrowser } from './support/chromium'
-import { joinTab, serverStatus } from './support/node'
-import { openPage, showScreen } from './support/page'
-import { withReport } from './support/report'
-import { startServer } from './support/server'
-import { scaleTimeout, waitFor } from './support/wait'
+import { auditView } from './support/axe.ts'
+import { sharedBrowser } from './support/chromium.ts'
+import { joinTab, serverStatus } from './support/node.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { withReport } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import { scaleTimeout, waitFor } from './support/wait.ts'
 
 const SEATS = 4
 /** The members besides the server and the tab. */

@@ -1,11 +1,11 @@
 /** Tests that a founder's choice of how disputes are decided shows in the rules of the new room or testnet. */
 import type { Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
-import { audit } from './support/axe'
-import { openDisclosure } from './support/disclosure'
-import { joinTab } from './support/node'
-import { showScreen } from './support/page'
-import { withoutServer } from './support/withoutServer'
+import { audit } from './support/axe.ts'
+import { openDisclosure } from './support/disclosure.ts'
+import { joinTab } from './support/node.ts'
+import { showScreen } from './support/page.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 async function expectRule(page: Page, rule: string): Promise<void> {
   await showScreen(page, '#/chain?open=room')

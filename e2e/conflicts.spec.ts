@@ -5,14 +5,14 @@
 import { cp, rm } from 'node:fs/promises'
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { openDisclosure } from './support/disclosure'
-import { serverStatus, status, waitForFinalEvent, waitForStatus } from './support/node'
-import { openPage, showScreen } from './support/page'
-import { reporter } from './support/report'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { waitFor } from './support/wait'
+import { sharedBrowser } from './support/chromium.ts'
+import { openDisclosure } from './support/disclosure.ts'
+import { serverStatus, status, waitForFinalEvent, waitForStatus } from './support/node.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { reporter } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { waitFor } from './support/wait.ts'
 
 const BLOCK_INTERVAL_MS = 500
 const JOIN_MS = 40_000

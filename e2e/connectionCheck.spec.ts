@@ -1,15 +1,15 @@
 /** Tests what a student and the teacher see when a device cannot connect, or has a wrong clock. */
 import type { Page } from 'playwright-core'
 import { beforeEach, expect, it, onTestFinished } from 'vitest'
-import { audit } from './support/axe'
-import { sharedBrowser } from './support/chromium'
-import { Classroom, PHONE, press, VOTES_MS } from './support/classroom'
-import { startFilterProxy } from './support/filterProxy'
-import { joinTab, status, waitForStatus } from './support/node'
-import { tap } from './support/pace'
-import { showTab } from './support/page'
-import { startServer, type RunningServer } from './support/server'
-import { waitFor } from './support/wait'
+import { audit } from './support/axe.ts'
+import { sharedBrowser } from './support/chromium.ts'
+import { Classroom, PHONE, press, VOTES_MS } from './support/classroom.ts'
+import { startFilterProxy } from './support/filterProxy.ts'
+import { joinTab, status, waitForStatus } from './support/node.ts'
+import { tap } from './support/pace.ts'
+import { showTab } from './support/page.ts'
+import { startServer, type RunningServer } from './support/server.ts'
+import { waitFor } from './support/wait.ts'
 
 const HOUR_MS = 3_600_000
 

@@ -1,10 +1,10 @@
 /** Runs the console examples of `docs/guides/using.md` verbatim. */
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
-import { consoleExamples as examples } from './support/libraryGuide'
-import { openPage } from './support/page'
-import { waitForStatus } from './support/node'
-import { withoutServer } from './support/withoutServer'
+import { consoleExamples as examples } from './support/libraryGuide.ts'
+import { openPage } from './support/page.ts'
+import { waitForStatus } from './support/node.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 /** The timeout for a tab to create a network and finalise its first blocks. */
 const FIRST_BLOCKS_MS = 30_000

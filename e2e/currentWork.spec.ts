@@ -1,10 +1,10 @@
 /** A lab run, a level, a match played by hand and the first hour's guide outlast every way of leaving them. */
 import type { Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
-import { useLab } from './support/labControls'
-import { tap } from './support/pace'
-import { showScreen } from './support/page'
-import { waitFor } from './support/wait'
+import { useLab } from './support/labControls.ts'
+import { tap } from './support/pace.ts'
+import { showScreen } from './support/page.ts'
+import { waitFor } from './support/wait.ts'
 
 const SHOWN_MS = 30_000
 

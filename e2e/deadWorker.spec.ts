@@ -1,13 +1,13 @@
 /** Ends a tab's workers without an error event, as a browser that is short of memory may. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { auditView } from './support/axe'
-import { INSECURE_HOST, sharedBrowser } from './support/chromium'
-import { joinTab, serverStatus, status, waitForStatus } from './support/node'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { endWorkers } from './support/tabFaults'
-import { scaleTimeout } from './support/wait'
+import { auditView } from './support/axe.ts'
+import { INSECURE_HOST, sharedBrowser } from './support/chromium.ts'
+import { joinTab, serverStatus, status, waitForStatus } from './support/node.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { endWorkers } from './support/tabFaults.ts'
+import { scaleTimeout } from './support/wait.ts'
 
 const FINAL_MS = 30_000
 const NOTICE_MS = 90_000

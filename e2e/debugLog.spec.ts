@@ -1,9 +1,9 @@
 /** Tests that libp2p's debug log works in the built page. */
 import { expect, it, onTestFinished } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { join, waitForStatus } from './support/node'
-import { openPage } from './support/page'
-import { startServer } from './support/server'
+import { sharedBrowser } from './support/chromium.ts'
+import { join, waitForStatus } from './support/node.ts'
+import { openPage } from './support/page.ts'
+import { startServer } from './support/server.ts'
 
 it('logs the libp2p debug namespaces listed in the ?debug URL parameter, and none if the parameter is absent', async () => {
   const server = await startServer()

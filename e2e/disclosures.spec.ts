@@ -4,14 +4,14 @@
  */
 import type { BrowserContext, Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { audit } from './support/axe'
-import { sharedBrowser } from './support/chromium'
-import { isDisclosureOpen, openDisclosure } from './support/disclosure'
-import { joinTab, status, waitForStatus } from './support/node'
-import { showScreen } from './support/page'
-import { reporter } from './support/report'
-import { startServer, type RunningServer } from './support/server'
-import { waitFor } from './support/wait'
+import { audit } from './support/axe.ts'
+import { sharedBrowser } from './support/chromium.ts'
+import { isDisclosureOpen, openDisclosure } from './support/disclosure.ts'
+import { joinTab, status, waitForStatus } from './support/node.ts'
+import { showScreen } from './support/page.ts'
+import { reporter } from './support/report.ts'
+import { startServer, type RunningServer } from './support/server.ts'
+import { waitFor } from './support/wait.ts'
 
 /** The timeout for a few blocks on a busy machine. */
 const SOON_MS = 30_000

@@ -1,13 +1,13 @@
 /** Tests that no editor loses what the user has written. */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { appIn } from './support/apps'
-import { audit } from './support/axe'
-import { sharedBrowser } from './support/chromium'
-import { openDisclosure } from './support/disclosure'
-import { openPage, showScreen } from './support/page'
-import { startStaticServer, type StaticServer } from './support/staticServer'
-import { scaleTimeout } from './support/wait'
+import { appIn } from './support/apps.ts'
+import { audit } from './support/axe.ts'
+import { sharedBrowser } from './support/chromium.ts'
+import { openDisclosure } from './support/disclosure.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { startStaticServer, type StaticServer } from './support/staticServer.ts'
+import { scaleTimeout } from './support/wait.ts'
 
 let host: StaticServer
 let context: BrowserContext

@@ -1,12 +1,12 @@
 /** Tests the search and the indentation that every code editor has. */
 import type { BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
-import { audit } from './support/axe'
-import { sharedBrowser } from './support/chromium'
-import { tap } from './support/pace'
-import { openPage } from './support/page'
-import { startStaticServer, type StaticServer } from './support/staticServer'
-import { scaleTimeout } from './support/wait'
+import { audit } from './support/axe.ts'
+import { sharedBrowser } from './support/chromium.ts'
+import { tap } from './support/pace.ts'
+import { openPage } from './support/page.ts'
+import { startStaticServer, type StaticServer } from './support/staticServer.ts'
+import { scaleTimeout } from './support/wait.ts'
 
 let host: StaticServer
 let context: BrowserContext

@@ -3,12 +3,12 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import { INSECURE_HOST, sharedBrowser } from './support/chromium'
-import { typeOver } from './support/codeEditor'
-import { consoleOf, openPage } from './support/page'
-import { startServer, type RunningServer } from './support/server'
-import { startStaticServer, type StaticServer } from './support/staticServer'
-import { watchScene } from './support/scene'
+import { INSECURE_HOST, sharedBrowser } from './support/chromium.ts'
+import { typeOver } from './support/codeEditor.ts'
+import { consoleOf, openPage } from './support/page.ts'
+import { startServer, type RunningServer } from './support/server.ts'
+import { startStaticServer, type StaticServer } from './support/staticServer.ts'
+import { watchScene } from './support/scene.ts'
 
 const DENY_STORAGE = `for (const name of ['localStorage', 'sessionStorage', 'indexedDB', 'caches'])
   Object.defineProperty(window, name, { get() { throw new DOMException('Access is denied.', 'SecurityError') } })`

@@ -4,14 +4,14 @@
  */
 import type { BrowserContextOptions, Locator, Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { joinTab, serverStatus, waitForStatus } from './support/node'
-import { openPage, showScreen } from './support/page'
-import { withReport } from './support/report'
-import { startServer } from './support/server'
-import { crashTab } from './support/tabFaults'
-import { waitFor } from './support/wait'
-import { withoutServer } from './support/withoutServer'
+import { sharedBrowser } from './support/chromium.ts'
+import { joinTab, serverStatus, waitForStatus } from './support/node.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { withReport } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import { crashTab } from './support/tabFaults.ts'
+import { waitFor } from './support/wait.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 /** The timeout for joining, registering and entering the validator set. */
 const VOTE_MS = 60_000

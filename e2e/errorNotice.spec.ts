@@ -1,12 +1,12 @@
 /** Tests what the user sees of an uncaught error. */
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
-import { audit } from './support/axe'
-import { breakAppsScreen } from './support/brokenScreen'
-import { tap } from './support/pace'
-import { openPage, showScreen } from './support/page'
-import { allowPageError } from './support/pageErrors'
-import { withoutServer } from './support/withoutServer'
+import { audit } from './support/axe.ts'
+import { breakAppsScreen } from './support/brokenScreen.ts'
+import { tap } from './support/pace.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { allowPageError } from './support/pageErrors.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 const visit = withoutServer()
 const noticeOn = (page: Page) => page.locator('#error-notice')

@@ -1,8 +1,8 @@
 /** Tests the families' pictures on a phone's Live screen, and the thing that each offers to try. */
 import type { Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
-import { openPage, showScreen } from './support/page'
-import { withoutServer } from './support/withoutServer'
+import { openPage, showScreen } from './support/page.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 const PHONE = { viewport: { width: 390, height: 664 } }
 

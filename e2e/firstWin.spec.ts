@@ -1,12 +1,12 @@
 /** Follows only the next step until a block is won by the newcomer's own move. */
 import type { Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
-import { audit } from './support/axe'
-import { sharedBrowser } from './support/chromium'
-import { openPage, showScreen } from './support/page'
-import { withReport } from './support/report'
-import { startServer } from './support/server'
-import { scaleTimeout } from './support/wait'
+import { audit } from './support/axe.ts'
+import { sharedBrowser } from './support/chromium.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { withReport } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import { scaleTimeout } from './support/wait.ts'
 
 /** The timeout for one step. The longest is the wait for a turn that needs the ally. */
 const STEP_MS = 200_000

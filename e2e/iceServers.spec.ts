@@ -6,12 +6,12 @@ import { join as joinPath } from 'node:path'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { which } from '#scripts/test/systemPackages.mjs'
-import { launchBrowser } from './support/chromium'
-import { join, joinTab, logOf, waitForStatus } from './support/node'
-import { consoleOf, openPage } from './support/page'
-import { withReport } from './support/report'
-import { probePort, startServer } from './support/server'
-import { startStaticServer } from './support/staticServer'
+import { launchBrowser } from './support/chromium.ts'
+import { join, joinTab, logOf, waitForStatus } from './support/node.ts'
+import { consoleOf, openPage } from './support/page.ts'
+import { withReport } from './support/report.ts'
+import { probePort, startServer } from './support/server.ts'
+import { startStaticServer } from './support/staticServer.ts'
 
 const LINK_MS = 60_000
 /** Forbids every path except the one through a TURN server, as two strict NATs would. */

@@ -2,13 +2,13 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { BUNDLERS, createProject } from './support/bundlers'
-import { sharedBrowser } from './support/chromium'
-import { install } from './support/installed'
-import type { Installed } from './support/installed'
-import { guideExamples } from './support/libraryGuide'
-import { consoleOf, recordConsole } from './support/page'
-import { waitFor } from './support/wait'
+import { BUNDLERS, createProject } from './support/bundlers.ts'
+import { sharedBrowser } from './support/chromium.ts'
+import { install } from './support/installed.ts'
+import type { Installed } from './support/installed.ts'
+import { guideExamples } from './support/libraryGuide.ts'
+import { consoleOf, recordConsole } from './support/page.ts'
+import { waitFor } from './support/wait.ts'
 
 const PAID = /Paid\. The balance is \d+\./
 /** The timeout for a registration and a payment. */

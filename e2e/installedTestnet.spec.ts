@@ -2,9 +2,9 @@
 import { copyFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { install } from './support/installed'
-import type { Installed } from './support/installed'
-import { installRunners, runnerFailure, SET_UPS } from './support/testRunners'
+import { install } from './support/installed.ts'
+import type { Installed } from './support/installed.ts'
+import { installRunners, runnerFailure, SET_UPS } from './support/testRunners.ts'
 
 describe('startTestnet in the installed package', () => {
   let installed: Installed

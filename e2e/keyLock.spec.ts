@@ -5,13 +5,13 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { readStoredKey } from './support/database'
-import { crashTab } from './support/tabFaults'
-import { join, joinTab, status, waitForStatus } from './support/node'
-import { openPage, showScreen } from './support/page'
-import { startServer } from './support/server'
-import { withoutServer } from './support/withoutServer'
+import { sharedBrowser } from './support/chromium.ts'
+import { readStoredKey } from './support/database.ts'
+import { crashTab } from './support/tabFaults.ts'
+import { join, joinTab, status, waitForStatus } from './support/node.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { startServer } from './support/server.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 const TIMEOUT_MS = 60_000
 const PHONE = {

@@ -1,6 +1,6 @@
 /** Tests that the lab keeps its address up to date without exceeding a browser's limit. */
 import { describe, expect, it } from 'vitest'
-import { useLab } from './support/labControls'
+import { useLab } from './support/labControls.ts'
 
 /** Safari throws if a page calls `history.replaceState` more than 100 times in 30 seconds. */
 const SAFARI_MS_PER_WRITE = 300

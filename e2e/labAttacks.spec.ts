@@ -1,10 +1,10 @@
 /** Tests the lab's double-spend and selfish-mining screens on a static host. */
 import type { BrowserContext } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { audit } from './support/axe'
-import { sharedBrowser } from './support/chromium'
-import { openPage } from './support/page'
-import { startStaticServer, type StaticServer } from './support/staticServer'
+import { audit } from './support/axe.ts'
+import { sharedBrowser } from './support/chromium.ts'
+import { openPage } from './support/page.ts'
+import { startStaticServer, type StaticServer } from './support/staticServer.ts'
 
 let host: StaticServer
 let context: BrowserContext

@@ -4,10 +4,10 @@
  */
 import { describe, expect, it } from 'vitest'
 import type { Page } from 'playwright-core'
-import { audit } from './support/axe'
-import { watchScene } from './support/scene'
-import { useLab, type Controls, type Input } from './support/labControls'
-import { tap } from './support/pace'
+import { audit } from './support/axe.ts'
+import { watchScene } from './support/scene.ts'
+import { useLab, type Controls, type Input } from './support/labControls.ts'
+import { tap } from './support/pace.ts'
 
 const LESSONS_PER_PART = [3, 5, 5, 5, 4, 3]
 const LABELS = LESSONS_PER_PART.flatMap((count, part) =>

@@ -4,9 +4,9 @@
  */
 import { describe, expect, it } from 'vitest'
 import type { Page } from 'playwright-core'
-import { audit, auditView } from './support/axe'
-import { useLab } from './support/labControls'
-import type { Controls, NodeName } from './support/labControls'
+import { audit, auditView } from './support/axe.ts'
+import { useLab } from './support/labControls.ts'
+import type { Controls, NodeName } from './support/labControls.ts'
 
 /** The most steps that a level needs to reach the moment of its solution. */
 const MAX_STEPS = 60

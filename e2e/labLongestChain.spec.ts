@@ -1,8 +1,8 @@
 /** Tests the lab's longest-chain view on a static host, alone and beside BFT. */
 import { describe, expect, it } from 'vitest'
 import type { Page } from 'playwright-core'
-import { audit } from './support/axe'
-import { useLab } from './support/labControls'
+import { audit } from './support/axe.ts'
+import { useLab } from './support/labControls.ts'
 
 const lab = useLab()
 const { report } = lab

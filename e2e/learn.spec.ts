@@ -1,10 +1,10 @@
 /** Tests the Learn section on a static host. */
 import { expect, it, onTestFinished } from 'vitest'
-import { audit } from './support/axe'
-import { sharedBrowser } from './support/chromium'
-import { openPage } from './support/page'
-import { watchScene } from './support/scene'
-import { startStaticServer } from './support/staticServer'
+import { audit } from './support/axe.ts'
+import { sharedBrowser } from './support/chromium.ts'
+import { openPage } from './support/page.ts'
+import { watchScene } from './support/scene.ts'
+import { startStaticServer } from './support/staticServer.ts'
 
 async function openLearn() {
   const host = await startStaticServer()

@@ -1,10 +1,10 @@
 /** A learner on a small phone keeps their place and their main button, and sees the first hour confirm its lesson. */
 import type { Locator, Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
-import { audit } from './support/axe'
-import { useLab } from './support/labControls'
-import { tap } from './support/pace'
-import { watchScene } from './support/scene'
+import { audit } from './support/axe.ts'
+import { useLab } from './support/labControls.ts'
+import { tap } from './support/pace.ts'
+import { watchScene } from './support/scene.ts'
 
 const questionAt = (page: Page, index: number) => page.locator('section:has(> form)').nth(index)
 const mainButtonOf = (question: Locator) => question.locator('.player .steps .primary')

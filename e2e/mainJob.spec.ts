@@ -4,16 +4,16 @@
  */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { Classroom, press } from './support/classroom'
-import { openDisclosure } from './support/disclosure'
-import { hashAt, serverStatus, status, waitForStatus } from './support/node'
-import { showTab, hideTab, openPage, showScreen } from './support/page'
-import { reporter } from './support/report'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { waitFor } from './support/wait'
-import { withoutServer } from './support/withoutServer'
+import { sharedBrowser } from './support/chromium.ts'
+import { Classroom, press } from './support/classroom.ts'
+import { openDisclosure } from './support/disclosure.ts'
+import { hashAt, serverStatus, status, waitForStatus } from './support/node.ts'
+import { showTab, hideTab, openPage, showScreen } from './support/page.ts'
+import { reporter } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { waitFor } from './support/wait.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 /** The timeout for anything that takes a few blocks. */
 const BLOCKS_MS = 60_000

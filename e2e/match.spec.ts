@@ -2,12 +2,12 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
-import { audit } from './support/axe'
-import { fingerprintsOf, matchInNode } from './support/matchCommand'
-import { tap } from './support/pace'
-import { openPage, showScreen } from './support/page'
-import { scaleTimeout } from './support/wait'
-import { withoutServer } from './support/withoutServer'
+import { audit } from './support/axe.ts'
+import { fingerprintsOf, matchInNode } from './support/matchCommand.ts'
+import { tap } from './support/pace.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { scaleTimeout } from './support/wait.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 /** The timeout for ten seeds. */
 const MATCH_MS = 120_000

@@ -15,9 +15,9 @@ import type { Browser, Page } from 'playwright-core'
 import { build, preview, type PreviewServer } from 'vite'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { programFile } from '#scripts/build/testPrograms.mjs'
-import { INSECURE_HOST, launchBrowser, sharedBrowser } from './support/chromium'
-import { blockMainThread } from './support/tabFaults'
-import { waitFor } from './support/wait'
+import { INSECURE_HOST, launchBrowser, sharedBrowser } from './support/chromium.ts'
+import { blockMainThread } from './support/tabFaults.ts'
+import { waitFor } from './support/wait.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const HARNESS = 'src/platform/contract/harness'

@@ -4,14 +4,14 @@
  */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { audit } from './support/axe'
-import { sharedBrowser } from './support/chromium'
-import { joinTab, status } from './support/node'
-import { showTab, hideTab, openPage, showScreen } from './support/page'
-import { reporter } from './support/report'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { waitFor } from './support/wait'
+import { audit } from './support/axe.ts'
+import { sharedBrowser } from './support/chromium.ts'
+import { joinTab, status } from './support/node.ts'
+import { showTab, hideTab, openPage, showScreen } from './support/page.ts'
+import { reporter } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { waitFor } from './support/wait.ts'
 
 const BLOCK_INTERVAL_MS = 1000
 const LAPTOP = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' } as const

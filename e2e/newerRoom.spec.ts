@@ -1,9 +1,9 @@
 /** Checks what a page says when its server's room has rules that it does not know. */
 import { expect, it, onTestFinished } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { PHONE } from './support/classroom'
-import { openPage } from './support/page'
-import { startServer } from './support/server'
+import { sharedBrowser } from './support/chromium.ts'
+import { PHONE } from './support/classroom.ts'
+import { openPage } from './support/page.ts'
+import { startServer } from './support/server.ts'
 
 it('names both rules versions and offers a reload, whatever else the server answers', async () => {
   const server = await startServer()

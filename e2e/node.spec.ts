@@ -5,16 +5,16 @@
  */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { INSECURE_HOST, sharedBrowser } from './support/chromium'
-import { crashTab } from './support/tabFaults'
-import { hashAt, joinTab, serverStatus, status, waitForAgreement, waitForStatus } from './support/node'
-import type { NodeStatus } from './support/node'
-import { showTab, hideTab, showScreen } from './support/page'
-import { reporter, withReport } from './support/report'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { MIB, plots, waitForPlots } from './support/plots'
-import { waitFor } from './support/wait'
+import { INSECURE_HOST, sharedBrowser } from './support/chromium.ts'
+import { crashTab } from './support/tabFaults.ts'
+import { hashAt, joinTab, serverStatus, status, waitForAgreement, waitForStatus } from './support/node.ts'
+import type { NodeStatus } from './support/node.ts'
+import { showTab, hideTab, showScreen } from './support/page.ts'
+import { reporter, withReport } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { MIB, plots, waitForPlots } from './support/plots.ts'
+import { waitFor } from './support/wait.ts'
 
 /** A short interval, so that the validator set changes quickly. */
 const BLOCK_INTERVAL_MS = 500

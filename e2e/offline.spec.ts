@@ -1,14 +1,14 @@
 /** Tests the offline copy that the service worker keeps. */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { Classroom, press } from './support/classroom'
-import { startFilterProxy } from './support/filterProxy'
-import { openPage, showScreen } from './support/page'
-import { startServer } from './support/server'
-import { startStaticServer } from './support/staticServer'
-import { waitFor } from './support/wait'
-import { watchScene } from './support/scene'
+import { sharedBrowser } from './support/chromium.ts'
+import { Classroom, press } from './support/classroom.ts'
+import { startFilterProxy } from './support/filterProxy.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { startServer } from './support/server.ts'
+import { startStaticServer } from './support/staticServer.ts'
+import { waitFor } from './support/wait.ts'
+import { watchScene } from './support/scene.ts'
 
 /** Enough for the worker to store the whole build on a busy machine. */
 const STORE_MS = 60_000

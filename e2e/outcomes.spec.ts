@@ -1,13 +1,13 @@
 /** Tests that a payment, a meme and a light node each report their outcome in a sentence, in a room with namesakes. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { openDisclosure } from './support/disclosure'
-import { waitForStatus } from './support/node'
-import { openPage, showScreen } from './support/page'
-import { reporter } from './support/report'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
+import { sharedBrowser } from './support/chromium.ts'
+import { openDisclosure } from './support/disclosure.ts'
+import { waitForStatus } from './support/node.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { reporter } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
 
 const SOON_MS = 60_000
 

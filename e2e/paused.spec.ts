@@ -3,13 +3,13 @@
  * screen reports the pause, and the teacher forces a restart.
  */
 import { expect, it } from 'vitest'
-import { auditView } from './support/axe'
-import { Classroom, FINAL_MS, press } from './support/classroom'
-import { serverStatus, status, waitForStatus } from './support/node'
-import { showTab } from './support/page'
-import { reporter } from './support/report'
-import { FAST_INTERVAL_MS, startServer } from './support/server'
-import { waitFor } from './support/wait'
+import { auditView } from './support/axe.ts'
+import { Classroom, FINAL_MS, press } from './support/classroom.ts'
+import { serverStatus, status, waitForStatus } from './support/node.ts'
+import { showTab } from './support/page.ts'
+import { reporter } from './support/report.ts'
+import { FAST_INTERVAL_MS, startServer } from './support/server.ts'
+import { waitFor } from './support/wait.ts'
 
 it('every screen reports that a class has lost its quorum, and the page labels the blocks that a forced restart then finalises', async () => {
   const server = await startServer({ intervalMs: FAST_INTERVAL_MS, args: ['--recovery', 'proven'] })

@@ -1,17 +1,17 @@
 /** Checks that what a page has accepted for sending takes effect once, whatever happens to its tab. */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { INSECURE_HOST, sharedBrowser } from './support/chromium'
-import { startFilterProxy } from './support/filterProxy'
-import type { FilterProxy } from './support/filterProxy'
-import { openLibraryPage, run } from './support/libraryPage'
-import { consoleOf } from './support/page'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { freezeWorkers } from './support/tabFaults'
-import { startUserSite } from './support/userSite'
-import type { UserSite } from './support/userSite'
-import { waitFor } from './support/wait'
+import { INSECURE_HOST, sharedBrowser } from './support/chromium.ts'
+import { startFilterProxy } from './support/filterProxy.ts'
+import type { FilterProxy } from './support/filterProxy.ts'
+import { openLibraryPage, run } from './support/libraryPage.ts'
+import { consoleOf } from './support/page.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { freezeWorkers } from './support/tabFaults.ts'
+import { startUserSite } from './support/userSite.ts'
+import type { UserSite } from './support/userSite.ts'
+import { waitFor } from './support/wait.ts'
 
 const PATIENCE_MS = 120_000
 

@@ -1,13 +1,13 @@
 /** Tests that a phone's light node shows the memes and blocks from before the blocks that it holds. */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { join, serverStatus, waitForStatus } from './support/node'
-import { openPage, showScreen } from './support/page'
-import { reporter } from './support/report'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { waitFor } from './support/wait'
+import { sharedBrowser } from './support/chromium.ts'
+import { join, serverStatus, waitForStatus } from './support/node.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { reporter } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { waitFor } from './support/wait.ts'
 
 const BLOCK_INTERVAL_MS = 100
 /** More than a light node's page holds. */

@@ -1,9 +1,9 @@
 /** Paints the pixel wall on the server that `npm start` runs, while a page reloads and the server restarts. */
 import type { Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
-import { INSECURE_HOST, sharedBrowser } from './support/chromium'
-import { FAST_INTERVAL_MS, startServer } from './support/server'
-import { waitFor } from './support/wait'
+import { INSECURE_HOST, sharedBrowser } from './support/chromium.ts'
+import { FAST_INTERVAL_MS, startServer } from './support/server.ts'
+import { waitFor } from './support/wait.ts'
 
 const PATIENCE_MS = 120_000
 const SIZE = 24

@@ -4,11 +4,11 @@
  */
 import { expect, it } from 'vitest'
 import type { Page } from 'playwright-core'
-import { sharedBrowser } from './support/chromium'
-import { joinTab, status, waitForStatus } from './support/node'
-import { MIB, plots, waitForPlots } from './support/plots'
-import { withReport } from './support/report'
-import { startServer } from './support/server'
+import { sharedBrowser } from './support/chromium.ts'
+import { joinTab, status, waitForStatus } from './support/node.ts'
+import { MIB, plots, waitForPlots } from './support/plots.ts'
+import { withReport } from './support/report.ts'
+import { startServer } from './support/server.ts'
 
 /**
  * The block interval, which leaves enough time for proofs of disk space to arrive when four tabs

@@ -1,8 +1,8 @@
 /** A question's code can be read from the back row, and on a phone without scrolling sideways. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { Classroom, press } from './support/classroom'
-import { showTab } from './support/page'
-import { startServer, type RunningServer } from './support/server'
+import { Classroom, press } from './support/classroom.ts'
+import { showTab } from './support/page.ts'
+import { startServer, type RunningServer } from './support/server.ts'
 
 const CODE = [
   'function onVote(vote) {',

@@ -1,16 +1,16 @@
 /** Tests what a member sees of the payments and offers that others send. */
 import type { BrowserContextOptions, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { audit } from './support/axe'
-import { sharedBrowser } from './support/chromium'
-import { join, serverStatus, status, waitForStatus } from './support/node'
-import type { NodeStatus } from './support/node'
-import { openPage, showScreen, showTab } from './support/page'
-import { reporter } from './support/report'
-import { FAST_INTERVAL_MS, startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { lockPhone } from './support/tabFaults'
-import { waitFor } from './support/wait'
+import { audit } from './support/axe.ts'
+import { sharedBrowser } from './support/chromium.ts'
+import { join, serverStatus, status, waitForStatus } from './support/node.ts'
+import type { NodeStatus } from './support/node.ts'
+import { openPage, showScreen, showTab } from './support/page.ts'
+import { reporter } from './support/report.ts'
+import { FAST_INTERVAL_MS, startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { lockPhone } from './support/tabFaults.ts'
+import { waitFor } from './support/wait.ts'
 
 const SOON_MS = 60_000
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true }

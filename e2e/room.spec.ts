@@ -6,16 +6,16 @@
  */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { openDisclosure } from './support/disclosure'
-import { hashAt, join, joinTab, status, waitForAgreement, waitForStatus } from './support/node'
-import { showTab, hideTab, openPage, showScreen } from './support/page'
-import { reporter } from './support/report'
-import type { NodeStatus } from './support/node'
-import { startServer } from './support/server'
-import { startStaticServer } from './support/staticServer'
-import type { StaticServer } from './support/staticServer'
-import { waitFor } from './support/wait'
+import { sharedBrowser } from './support/chromium.ts'
+import { openDisclosure } from './support/disclosure.ts'
+import { hashAt, join, joinTab, status, waitForAgreement, waitForStatus } from './support/node.ts'
+import { showTab, hideTab, openPage, showScreen } from './support/page.ts'
+import { reporter } from './support/report.ts'
+import type { NodeStatus } from './support/node.ts'
+import { startServer } from './support/server.ts'
+import { startStaticServer } from './support/staticServer.ts'
+import type { StaticServer } from './support/staticServer.ts'
+import { waitFor } from './support/wait.ts'
 
 /**
  * The number of tabs. All members vote only in a room of four or more, and five tabs leave four

@@ -4,14 +4,14 @@
  */
 import type { BrowserContext, Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { Classroom, press } from './support/classroom'
-import { joinTab, status, waitForStatus } from './support/node'
-import { hideTab, openPage, showTab } from './support/page'
-import { reporter } from './support/report'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { withoutServer } from './support/withoutServer'
+import { sharedBrowser } from './support/chromium.ts'
+import { Classroom, press } from './support/classroom.ts'
+import { joinTab, status, waitForStatus } from './support/node.ts'
+import { hideTab, openPage, showTab } from './support/page.ts'
+import { reporter } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 /** The timeout for anything that takes a few blocks. */
 const BLOCKS_MS = 60_000

@@ -3,10 +3,10 @@ import { execFileSync } from 'node:child_process'
 import { mkdir, open, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { Classroom } from './support/classroom'
-import { startServer } from './support/server'
-import { scaleTimeout, waitFor } from './support/wait'
+import { sharedBrowser } from './support/chromium.ts'
+import { Classroom } from './support/classroom.ts'
+import { startServer } from './support/server.ts'
+import { scaleTimeout, waitFor } from './support/wait.ts'
 
 /** Enough for a server to start, or for a browser to reconnect and receive a block. */
 const WAIT_MS = 30_000

@@ -8,12 +8,12 @@ import { expect, it, onTestFinished } from 'vitest'
 import { programFile } from '#scripts/build/testPrograms.mjs'
 import { writeOldRoom } from '#scripts/test/fixtures/oldRoom'
 import { createSmallDisk, hasSmallDisks } from '#scripts/test/fixtures/smallDisk'
-import { sharedBrowser } from './support/chromium'
-import { Classroom, FINAL_MS, PHONE } from './support/classroom'
-import { joinTab, serverStatus, waitForStatus } from './support/node'
-import { openPage, showTab } from './support/page'
-import { reporter } from './support/report'
-import { startServer } from './support/server'
+import { sharedBrowser } from './support/chromium.ts'
+import { Classroom, FINAL_MS, PHONE } from './support/classroom.ts'
+import { joinTab, serverStatus, waitForStatus } from './support/node.ts'
+import { openPage, showTab } from './support/page.ts'
+import { reporter } from './support/report.ts'
+import { startServer } from './support/server.ts'
 
 const DISK_FULL = /The server’s disk is full/
 

@@ -3,10 +3,10 @@
  * identity across a reload.
  */
 import { describe, expect, it } from 'vitest'
-import { joinTab, status, waitForStatus } from './support/node'
-import { openPage, showScreen } from './support/page'
-import { waitFor } from './support/wait'
-import { withoutServer } from './support/withoutServer'
+import { joinTab, status, waitForStatus } from './support/node.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { waitFor } from './support/wait.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 const SOON_MS = 20_000
 const BACK_MS = 60_000

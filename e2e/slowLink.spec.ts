@@ -2,11 +2,11 @@
 import type { Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
 import { slowProxy } from '#scripts/test/slowProxy.mjs'
-import { sharedBrowser } from './support/chromium'
-import { PHONE } from './support/classroom'
-import { joinTab, status, waitForStatus } from './support/node'
-import { showScreen, showTab } from './support/page'
-import { startServer } from './support/server'
+import { sharedBrowser } from './support/chromium.ts'
+import { PHONE } from './support/classroom.ts'
+import { joinTab, status, waitForStatus } from './support/node.ts'
+import { showScreen, showTab } from './support/page.ts'
+import { startServer } from './support/server.ts'
 
 const DELAY_MS = 1400
 /** Enough for two dials and the greetings over that link. */

@@ -1,9 +1,9 @@
 /** Checks the Live screen on the smallest phone. */
 import { expect, it, onTestFinished } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { PHONE } from './support/classroom'
-import { openPage } from './support/page'
-import { startServer } from './support/server'
+import { sharedBrowser } from './support/chromium.ts'
+import { PHONE } from './support/classroom.ts'
+import { openPage } from './support/page.ts'
+import { startServer } from './support/server.ts'
 
 /** Runs in the page. Returns whether the element's centre is in the viewport, with nothing on top of it. */
 function isInSight(element: Element): boolean {

@@ -4,15 +4,15 @@
  * report the problem.
  */
 import { describe, expect, it } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { copyDatabase, fillQuota, inspectDatabase, freeQuota, restoreDatabase } from './support/database'
-import { KillHarness } from './support/killHarness'
-import { hashAt, joinTab, logOf, status, waitForAgreement, waitForStatus } from './support/node'
-import { showTab, openPage, showScreen } from './support/page'
-import { gpuSpeedup, MIB, plots, waitForPlots } from './support/plots'
-import { withReport } from './support/report'
-import { waitFor } from './support/wait'
-import { withoutServer } from './support/withoutServer'
+import { sharedBrowser } from './support/chromium.ts'
+import { copyDatabase, fillQuota, inspectDatabase, freeQuota, restoreDatabase } from './support/database.ts'
+import { KillHarness } from './support/killHarness.ts'
+import { hashAt, joinTab, logOf, status, waitForAgreement, waitForStatus } from './support/node.ts'
+import { showTab, openPage, showScreen } from './support/page.ts'
+import { gpuSpeedup, MIB, plots, waitForPlots } from './support/plots.ts'
+import { withReport } from './support/report.ts'
+import { waitFor } from './support/wait.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 /** The timeout for steps that take several blocks at the default block interval. */
 const BLOCKS_MS = 90_000

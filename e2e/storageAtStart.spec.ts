@@ -4,10 +4,10 @@
  */
 import type { Page, Route, Worker } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
-import { INSECURE_HOST } from './support/chromium'
-import { join, joinTab, status, waitForStatus } from './support/node'
-import { openPage, showScreen } from './support/page'
-import { withoutServer } from './support/withoutServer'
+import { INSECURE_HOST } from './support/chromium.ts'
+import { join, joinTab, status, waitForStatus } from './support/node.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 const START_MS = 60_000
 

@@ -3,13 +3,13 @@
  * closes the tab and another's browser crashes. New students replace them before the next test.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { Classroom, FINAL_MS, press, withFrozenBoard } from './support/classroom'
-import { serverStatus } from './support/node'
-import { crashTab } from './support/tabFaults'
-import { reporter } from './support/report'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { waitFor } from './support/wait'
+import { Classroom, FINAL_MS, press, withFrozenBoard } from './support/classroom.ts'
+import { serverStatus } from './support/node.ts'
+import { crashTab } from './support/tabFaults.ts'
+import { reporter } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { waitFor } from './support/wait.ts'
 
 const CLASS_SIZE = 6
 const EXPERIMENTS = [

@@ -1,12 +1,12 @@
 /** Tests the studio, the gallery and the Agent screen on a small phone, and the ways to bring a photo in. */
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { openDisclosure } from './support/disclosure'
-import { joinTab } from './support/node'
-import { showScreen } from './support/page'
-import { reporter } from './support/report'
-import { FAST_INTERVAL_MS, startServer, type RunningServer } from './support/server'
+import { sharedBrowser } from './support/chromium.ts'
+import { openDisclosure } from './support/disclosure.ts'
+import { joinTab } from './support/node.ts'
+import { showScreen } from './support/page.ts'
+import { reporter } from './support/report.ts'
+import { FAST_INTERVAL_MS, startServer, type RunningServer } from './support/server.ts'
 
 const PHONE = { width: 390, height: 664 }
 

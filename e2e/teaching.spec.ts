@@ -4,14 +4,14 @@
  */
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { audit } from './support/axe'
-import { Classroom, FINAL_MS, press, tabTo, VOTES_MS } from './support/classroom'
-import { serverStatus, status } from './support/node'
-import { reporter } from './support/report'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { crashTab } from './support/tabFaults'
-import { waitFor } from './support/wait'
+import { audit } from './support/axe.ts'
+import { Classroom, FINAL_MS, press, tabTo, VOTES_MS } from './support/classroom.ts'
+import { serverStatus, status } from './support/node.ts'
+import { reporter } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { crashTab } from './support/tabFaults.ts'
+import { waitFor } from './support/wait.ts'
 
 const NAMES = ['Anna', 'Ben', 'Mira', 'Omar']
 const PAUSE_MS = 6000

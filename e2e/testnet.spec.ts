@@ -1,14 +1,14 @@
 /** Tests the Testnet screen: starting nodes, faults, a reload, a second tab and removal. */
 import type { Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
-import { audit } from './support/axe'
-import { sharedBrowser } from './support/chromium'
-import { hashAt, joinTab, status, waitForStatus } from './support/node'
-import { openPage } from './support/page'
-import { withReport } from './support/report'
-import { startServer } from './support/server'
-import { scaleTimeout, waitFor, withinMs } from './support/wait'
-import { withoutServer } from './support/withoutServer'
+import { audit } from './support/axe.ts'
+import { sharedBrowser } from './support/chromium.ts'
+import { hashAt, joinTab, status, waitForStatus } from './support/node.ts'
+import { openPage } from './support/page.ts'
+import { withReport } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import { scaleTimeout, waitFor, withinMs } from './support/wait.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 const SOON_MS = 30_000
 const FINAL = /^Blocks are becoming final/

@@ -1,11 +1,11 @@
 /** Joins a browser tab to the validators that `npm start -- testnet` runs. */
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { hashAt, joinTab, serverStatus, status, waitForStatus } from './support/node'
-import { showScreen } from './support/page'
-import { withReport } from './support/report'
-import { probePort, startServer } from './support/server'
-import { scaleBlockInterval, waitFor } from './support/wait'
+import { sharedBrowser } from './support/chromium.ts'
+import { hashAt, joinTab, serverStatus, status, waitForStatus } from './support/node.ts'
+import { showScreen } from './support/page.ts'
+import { withReport } from './support/report.ts'
+import { probePort, startServer } from './support/server.ts'
+import { scaleBlockInterval, waitFor } from './support/wait.ts'
 
 /** The timeout for a tab to catch up, or for a transaction to become final. */
 const FINAL_MS = 20_000

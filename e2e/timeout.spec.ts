@@ -1,9 +1,9 @@
 /** Tests that the page shows a proposal as timed out while a room has no quorum. */
 import { expect, it } from 'vitest'
-import { status } from './support/node'
-import { openPage, showScreen } from './support/page'
-import { scaleTimeout } from './support/wait'
-import { withoutServer } from './support/withoutServer'
+import { status } from './support/node.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { scaleTimeout } from './support/wait.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 /** The minute that the midnight family allows for a decision, and a margin. */
 const WAIT_MS = 85_000

@@ -5,15 +5,15 @@
  */
 import type { BrowserContext, Locator, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import { auditView } from './support/axe'
-import { sharedBrowser } from './support/chromium'
-import { joinTab, serverStatus, status, waitForStatus } from './support/node'
-import type { NodeStatus } from './support/node'
-import { hideTab, showScreen, showTab } from './support/page'
-import { reporter } from './support/report'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { waitFor } from './support/wait'
+import { auditView } from './support/axe.ts'
+import { sharedBrowser } from './support/chromium.ts'
+import { joinTab, serverStatus, status, waitForStatus } from './support/node.ts'
+import type { NodeStatus } from './support/node.ts'
+import { hideTab, showScreen, showTab } from './support/page.ts'
+import { reporter } from './support/report.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { waitFor } from './support/wait.ts'
 
 const TABS = 4
 /** The timeout for the validator set to change, or for a room to recover from a partition. */

@@ -2,10 +2,10 @@
 import { readFile } from 'node:fs/promises'
 import type { BrowserContext, Page } from 'playwright-core'
 import { expect, it } from 'vitest'
-import { audit } from './support/axe'
-import { openPage, showScreen } from './support/page'
-import { scaleTimeout } from './support/wait'
-import { withoutServer } from './support/withoutServer'
+import { audit } from './support/axe.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { scaleTimeout } from './support/wait.ts'
+import { withoutServer } from './support/withoutServer.ts'
 
 /** The timeout for a few rooms with every entrant. */
 const ROOMS_MS = 60_000

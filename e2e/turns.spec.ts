@@ -6,15 +6,15 @@
  */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { crashTab, freezeWorkers, throttleWorkers } from './support/tabFaults'
-import { hashAt, joinTab, serverStatus, status, waitForAgreement, waitForStatus } from './support/node'
-import { showTab, hideTab, showScreen } from './support/page'
-import { withReport } from './support/report'
-import type { MiningStatus } from './support/node'
-import { startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { waitFor } from './support/wait'
+import { sharedBrowser } from './support/chromium.ts'
+import { crashTab, freezeWorkers, throttleWorkers } from './support/tabFaults.ts'
+import { hashAt, joinTab, serverStatus, status, waitForAgreement, waitForStatus } from './support/node.ts'
+import { showTab, hideTab, showScreen } from './support/page.ts'
+import { withReport } from './support/report.ts'
+import type { MiningStatus } from './support/node.ts'
+import { startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { waitFor } from './support/wait.ts'
 
 const TABS = 4
 const INTERVAL_MS = 1000

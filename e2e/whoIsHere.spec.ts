@@ -1,13 +1,13 @@
 /** Tests that a laptop and a phone agree on who is in the room, as members arrive, change their role and leave. */
 import type { BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { openDisclosure } from './support/disclosure'
-import { openPage, showScreen } from './support/page'
-import { reporter } from './support/report'
-import { FAST_INTERVAL_MS, startServer } from './support/server'
-import type { RunningServer } from './support/server'
-import { scaleTimeout, waitFor } from './support/wait'
+import { sharedBrowser } from './support/chromium.ts'
+import { openDisclosure } from './support/disclosure.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { reporter } from './support/report.ts'
+import { FAST_INTERVAL_MS, startServer } from './support/server.ts'
+import type { RunningServer } from './support/server.ts'
+import { scaleTimeout, waitFor } from './support/wait.ts'
 
 const SOON_MS = 60_000
 const LAPTOP = { viewport: { width: 1280, height: 800 } }

@@ -2,10 +2,10 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
-import { sharedBrowser } from './support/chromium'
-import { joinTab, status, waitForStatus } from './support/node'
-import { openPage, showScreen } from './support/page'
-import { startServer } from './support/server'
+import { sharedBrowser } from './support/chromium.ts'
+import { joinTab, status, waitForStatus } from './support/node.ts'
+import { openPage, showScreen } from './support/page.ts'
+import { startServer } from './support/server.ts'
 
 const TIMEOUT_MS = 90_000
 const PASSPHRASE = 'correct horse'

@@ -2,11 +2,11 @@
 import { readFile } from 'node:fs/promises'
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { audit, auditView } from './support/axe'
-import { sharedBrowser } from './support/chromium'
-import { openPage } from './support/page'
-import { startStaticServer, type StaticServer } from './support/staticServer'
-import { waitFor } from './support/wait'
+import { audit, auditView } from './support/axe.ts'
+import { sharedBrowser } from './support/chromium.ts'
+import { openPage } from './support/page.ts'
+import { startStaticServer, type StaticServer } from './support/staticServer.ts'
+import { waitFor } from './support/wait.ts'
 
 /** Enough for the service worker to store the whole build on a busy machine. */
 const STORE_MS = 60_000

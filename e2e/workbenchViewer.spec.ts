@@ -1,10 +1,10 @@
 /** Tests how the workbench's viewer shows a store's operations and the faults of hand-written runs. */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { audit } from './support/axe'
-import { sharedBrowser } from './support/chromium'
-import { openPage } from './support/page'
-import { startStaticServer, type StaticServer } from './support/staticServer'
+import { audit } from './support/axe.ts'
+import { sharedBrowser } from './support/chromium.ts'
+import { openPage } from './support/page.ts'
+import { startStaticServer, type StaticServer } from './support/staticServer.ts'
 
 /** Each node keeps a store of its own. */
 const UNREPLICATED = `export const model = 'crash', nodes = 3, goal = 'store'

@@ -2,12 +2,12 @@
  * `npm run model [-- NAME ...]` runs every check of the model, or the named ones. See README.md.
  */
 import { ensureSpin } from '#scripts/test/installSpin.mjs'
-import { BUGS, CONFIGURATIONS } from './configurations'
-import type { Configuration } from './configurations'
-import type { Trace } from './recorder'
-import { folderOf, checkTrace, search } from './spin'
-import { record, shortfallOf, TRACE_SCENARIOS } from './traces'
-import type { TraceScenario } from './traces'
+import { BUGS, CONFIGURATIONS } from './configurations.ts'
+import type { Configuration } from './configurations.ts'
+import type { Trace } from './recorder.ts'
+import { folderOf, checkTrace, search } from './spin.ts'
+import { record, shortfallOf, TRACE_SCENARIOS } from './traces.ts'
+import type { TraceScenario } from './traces.ts'
 
 interface Check {
   name: string

@@ -2,7 +2,7 @@
  * The small networks whose states the model checker searches exhaustively, and the deliberate bugs
  * that each search must detect.
  */
-import type { Network, NodeSet } from './parameters'
+import type { Network, NodeSet } from './parameters.ts'
 
 /**
  * The deliberate bugs that can be injected into the model. Each key is a preprocessor switch in

@@ -13,8 +13,8 @@ import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
 import type { ValidatorSet } from '#core/state/worldState'
 import type { CoreEvent } from '#node/base/messages'
 import type { defaultRoom } from '#sim/testing/defaultRoom'
-import { maskOf } from './parameters'
-import type { Block, Network, NodeSet } from './parameters'
+import { maskOf } from './parameters.ts'
+import type { Block, Network, NodeSet } from './parameters.ts'
 
 export type Room = ReturnType<typeof defaultRoom>
 export type EventKind =

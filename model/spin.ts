@@ -3,9 +3,9 @@ import { spawnSync } from 'node:child_process'
 import { copyFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { root } from '#scripts/build/runCommand.mjs'
-import type { Bug, Configuration } from './configurations'
-import { maskOf, parametersHeader, setupHeader } from './parameters'
-import type { Trace } from './recorder'
+import type { Bug, Configuration } from './configurations.ts'
+import { maskOf, parametersHeader, setupHeader } from './parameters.ts'
+import type { Trace } from './recorder.ts'
 
 /**
  * The memory limit of the model checker. It stops a search whose state space has grown too large.

@@ -5,9 +5,9 @@
 import type { Scenario } from '#sim/engine/scenario'
 import { handOver } from '#sim/testing/anchoredRoom'
 import { defaultRoom, range } from '#sim/testing/defaultRoom'
-import { maskOf } from './parameters'
-import { AUTHORITY, Recorder } from './recorder'
-import type { EventKind, Room, Trace, TraceEvent } from './recorder'
+import { maskOf } from './parameters.ts'
+import { AUTHORITY, Recorder } from './recorder.ts'
+import type { EventKind, Room, Trace, TraceEvent } from './recorder.ts'
 
 export interface TraceScenario {
   name: string

@@ -15,9 +15,9 @@ import { MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS } from '#core/limits'
 import { Transaction } from '#core/schema'
 import { compose } from '#core/testing/network'
 import { nodeFastSign } from '#platform/crypto/nodeFast'
-import { readOptions } from './cli/options/options'
-import { openNode } from './node/openNode'
-import { startServer } from './server'
+import { readOptions } from './cli/options/options.ts'
+import { openNode } from './node/openNode.ts'
+import { startServer } from './server.ts'
 
 /** Enough senders to overflow the mempool. */
 const FLOODERS = Math.ceil(MAX_MEMPOOL_TRANSACTIONS / MAX_MEMPOOL_PER_SENDER) + 1

@@ -7,14 +7,14 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } f
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { exportOrImport } from './cli/backup/exportImport'
-import { mine } from './cli/mine/miner'
-import { readOptions } from './cli/options/options'
-import { startNode } from './library/library'
+import { exportOrImport } from './cli/backup/exportImport.ts'
+import { mine } from './cli/mine/miner.ts'
+import { readOptions } from './cli/options/options.ts'
+import { startNode } from './library/library.ts'
 import { contentsOfFolder, FILE_FAULTS, filesIn } from '#scripts/test/fixtures/fileFaults'
-import { serve } from './testing/inProcessServer'
-import { scratchFolder } from './testing/released'
-import { testnet } from './testing/testnet'
+import { serve } from './testing/inProcessServer.ts'
+import { scratchFolder } from './testing/released.ts'
+import { testnet } from './testing/testnet.ts'
 
 const LONG = { timeout: scaledTimeout(240_000) }
 

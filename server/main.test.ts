@@ -14,7 +14,7 @@ import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'
 import { findFreePort } from '#platform/server/freePort'
-import { version } from './version'
+import { version } from './version.ts'
 
 const main = fileURLToPath(new URL('main.ts', import.meta.url))
 let data = ''

@@ -3,12 +3,12 @@ import { promises as fs } from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { readOptions } from './cli/options/options'
-import { reopenRoom } from './node/dataDirectory'
-import { openNode } from './node/openNode'
-import { startServer } from './server'
-import type { OpenNode } from './server'
-import { scratchFolder } from './testing/released'
+import { readOptions } from './cli/options/options.ts'
+import { reopenRoom } from './node/dataDirectory.ts'
+import { openNode } from './node/openNode.ts'
+import { startServer } from './server.ts'
+import type { OpenNode } from './server.ts'
+import { scratchFolder } from './testing/released.ts'
 
 const QUESTION = { kind: 'ask', about: null, text: 'Who proposes next?', options: ['Ada', 'Ben'] }
 

@@ -12,12 +12,12 @@ import { checkProof } from '#core/proofs/checkProofFile'
 import { parseProofFile } from '#core/proofs/proofFile'
 import { readKeyFile } from '#node/storage/keyFile'
 import { isSystemFile } from '#platform/server/systemFiles'
-import { mine } from './cli/mine/miner'
-import { openNode } from './node/openNode'
-import { readOptions } from './cli/options/options'
-import { startServer } from './server'
-import { startNode } from './library/library'
-import { signTransaction } from './library/signTransaction'
+import { mine } from './cli/mine/miner.ts'
+import { openNode } from './node/openNode.ts'
+import { readOptions } from './cli/options/options.ts'
+import { startServer } from './server.ts'
+import { startNode } from './library/library.ts'
+import { signTransaction } from './library/signTransaction.ts'
 import {
   expectFields,
   fieldsOf,
@@ -28,8 +28,8 @@ import {
   RELEASE_B312A0F4,
   RELEASE_DE6050D3,
   scratchFolder
-} from './testing/released'
-import { exportOrImport } from './cli/backup/exportImport'
+} from './testing/released.ts'
+import { exportOrImport } from './cli/backup/exportImport.ts'
 
 const POLL = { timeout: scaledTimeout(20_000), interval: 50 }
 const LONG = { timeout: scaledTimeout(120_000) }

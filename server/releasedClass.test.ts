@@ -14,8 +14,8 @@ import { formatMatchFile } from '#shared/match/matchFile'
 import { matchRecords } from '#shared/match/matchRanking'
 import { toCsv } from '#shared/text/csv'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { RELEASE_E5E29C06 as samples } from './testing/released'
-import { serveClass } from './testing/servedClass'
+import { RELEASE_E5E29C06 as samples } from './testing/released.ts'
+import { serveClass } from './testing/servedClass.ts'
 
 const STUDENTS = [
   { name: 'Zoë Ångström', publicKey: '3578ae09b24a34314603157fce5744b96f4e9a48ee5d6d428aee9458cb7a69b4' },

@@ -5,11 +5,11 @@
 import { copyFileSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
-import { runCheckCommand } from './cli/check/checkCommand'
-import { runTry } from './cli/agent/tryCommand'
-import { readTryOptions } from './cli/agent/tryOptions'
-import { verifyProofFile } from './cli/verifyCommand'
-import { checkProtocol } from './library/library'
+import { runCheckCommand } from './cli/check/checkCommand.ts'
+import { runTry } from './cli/agent/tryCommand.ts'
+import { readTryOptions } from './cli/agent/tryOptions.ts'
+import { verifyProofFile } from './cli/verifyCommand.ts'
+import { checkProtocol } from './library/library.ts'
 import {
   fieldsOf,
   RELEASE_3DEAA5F0,
@@ -18,7 +18,7 @@ import {
   RELEASE_A177DE3B,
   RELEASE_B312A0F4,
   scratchFolder
-} from './testing/released'
+} from './testing/released.ts'
 
 async function capture(run) {
   let out = ''

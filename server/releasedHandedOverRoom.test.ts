@@ -6,11 +6,11 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { exportOrImport } from './cli/backup/exportImport'
-import { readOptions } from './cli/options/options'
-import { startNode } from './library/library'
-import { POLL, serve } from './testing/inProcessServer'
-import { RELEASE_E5E29C06 as samples, scratchFolder } from './testing/released'
+import { exportOrImport } from './cli/backup/exportImport.ts'
+import { readOptions } from './cli/options/options.ts'
+import { startNode } from './library/library.ts'
+import { POLL, serve } from './testing/inProcessServer.ts'
+import { RELEASE_E5E29C06 as samples, scratchFolder } from './testing/released.ts'
 
 const VALIDATORS = ['Ada', 'Bo', 'Cleo', 'Dev']
 const HANDOVER = { height: 9, hash: 'd4843003bfd2d6d9d74b2b0962f505dbcf71b5f64359b8665477cb86ccda18e2' }

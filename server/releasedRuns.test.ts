@@ -13,9 +13,9 @@ import { LogComparison } from '#sim/engine/logComparison'
 import { MODEL_VRF } from '#sim/engine/modelVrf'
 import { RECOVERY_REVISION } from '#sim/engine/recoveryRevision'
 import { Simulation } from '#sim/engine/simulation'
-import { readOptions } from './cli/options/options'
-import { replayRecording } from './cli/replay'
-import { openStore } from './server'
+import { readOptions } from './cli/options/options.ts'
+import { replayRecording } from './cli/replay.ts'
+import { openStore } from './server.ts'
 import {
   RELEASE_3DEAA5F0,
   RELEASE_6670D1E3,
@@ -23,7 +23,7 @@ import {
   RELEASE_DE6050D3,
   RELEASE_E5E29C06,
   scratchFolder
-} from './testing/released'
+} from './testing/released.ts'
 
 const linesOf = name => RELEASE_9675733.text(name).trimEnd().split('\n')
 const parseLines = text =>

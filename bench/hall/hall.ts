@@ -8,11 +8,11 @@
  */
 import { fileURLToPath } from 'node:url'
 import { programFile } from '#scripts/build/testPrograms.mjs'
-import { median } from '../measure'
-import { hasNamespaces, runInNamespace } from '../namespace'
-import { formatDuration, formatNumber, formatRatio } from '../report'
-import type { Report, Row } from '../report'
-import type { HallPlan, Stage, StageResult } from './measureHall'
+import { median } from '../measure.ts'
+import { hasNamespaces, runInNamespace } from '../namespace.ts'
+import { formatDuration, formatNumber, formatRatio } from '../report.ts'
+import type { Report, Row } from '../report.ts'
+import type { HallPlan, Stage, StageResult } from './measureHall.ts'
 
 const DEFAULT_HALLS = '32:30:64,8:8:150:300,32:32+300,16:16+1000'
 /** The length of each stage's measurement. */

@@ -10,7 +10,15 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { HallOrder, HallReport } from '#scripts/test/fixtures/hallNodes'
 import type { BlockDetail } from '#shared/views/chain'
 import type { Status } from '#shared/views/status'
-import { adopt, giveUp, loopbackBytes, POLL_INTERVAL_MS, SERVER_URL, SETTLING_MS, startServer } from '../measuredRoom'
+import {
+  adopt,
+  giveUp,
+  loopbackBytes,
+  POLL_INTERVAL_MS,
+  SERVER_URL,
+  SETTLING_MS,
+  startServer
+} from '../measuredRoom.ts'
 
 /** The numbers of nodes that the room grows to. The server is one of the full nodes. */
 export interface Stage {

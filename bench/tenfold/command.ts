@@ -7,9 +7,9 @@ import { promisify } from 'node:util'
 import { zipSync } from 'fflate'
 import { TEST_ENVIRONMENT } from '#scripts/test/testEnvironment.mjs'
 import { parseMatchFile } from '#shared/match/matchFile'
-import { PROGRAM, publicFile, scriptOf, withPastClasses } from './inputs'
-import { listOf, timed, withFolder } from './job'
-import type { Job } from './job'
+import { PROGRAM, publicFile, scriptOf, withPastClasses } from './inputs.ts'
+import { listOf, timed, withFolder } from './job.ts'
+import type { Job } from './job.ts'
 
 const SEEDS = 2
 const RUNS = 20

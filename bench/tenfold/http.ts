@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict'
 import type { EntryList, MatchMessage, MatchRequest } from '#shared/classroom/classMatch'
 import type { ClassUpdate } from '#shared/classroom/classroom'
-import { answerOf, classApiOf, greetingOf } from '../classApi'
-import type { ClassApi } from '../classApi'
-import { OPTIONS, scriptOf, USUAL_CLASS, withPastClasses, withServer } from './inputs'
-import { listOf, timed } from './job'
-import type { Job, Times } from './job'
+import { answerOf, classApiOf, greetingOf } from '../classApi.ts'
+import type { ClassApi } from '../classApi.ts'
+import { OPTIONS, scriptOf, USUAL_CLASS, withPastClasses, withServer } from './inputs.ts'
+import { listOf, timed } from './job.ts'
+import type { Job, Times } from './job.ts'
 
 const STUDENTS_PER_QUESTION = USUAL_CLASS.students / USUAL_CLASS.questions
 

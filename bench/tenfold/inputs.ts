@@ -8,7 +8,7 @@ import type { PastClass } from '#shared/classroom/pastClass'
 import { startServer } from '#e2e/support/server'
 import type { RunningServer, ServerOptions } from '#e2e/support/server'
 import { TEST_ENVIRONMENT } from '#scripts/test/testEnvironment.mjs'
-import { listOf, withFolder } from './job'
+import { listOf, withFolder } from './job.ts'
 
 /** The program as the package installs it. */
 export const PROGRAM = join(import.meta.dirname, '../../program/quorumble.mjs')

@@ -5,9 +5,9 @@ import type { RunningLightNode } from '#library/runningLightNode'
 import type * as Library from '#server/library/library'
 import type { TransactionIntent } from '#shared/api'
 import type { ApiResult } from '#shared/apiResult'
-import { withServer } from './inputs'
-import { listOf, timed } from './job'
-import type { Job } from './job'
+import { withServer } from './inputs.ts'
+import { listOf, timed } from './job.ts'
+import type { Job } from './job.ts'
 
 const LIBRARY = new URL('../../program/library.mjs', import.meta.url)
 /** A testnet's default. At a room's, 2,000 payments from one key would wait for blocks for minutes. */

@@ -9,11 +9,11 @@ import { startStaticServer } from '#e2e/support/staticServer'
 import { showPreparedQuestions } from '#e2e/support/teacher'
 import { workbookOf } from '#scripts/test/workbook'
 import type { TransactionIntent } from '#shared/api'
-import { playedMatch, quorumble } from './command'
-import { OPTIONS, withServer } from './inputs'
-import { listOf, timed } from './job'
-import type { Job, Times } from './job'
-import { sendAll, withLightNode } from './library'
+import { playedMatch, quorumble } from './command.ts'
+import { OPTIONS, withServer } from './inputs.ts'
+import { listOf, timed } from './job.ts'
+import type { Job, Times } from './job.ts'
+import { sendAll, withLightNode } from './library.ts'
 
 type PageWork = (page: Page) => Promise<Times>
 

@@ -4,13 +4,13 @@
  * `QUORUMBLE_TENFOLD=try,answers` selects jobs.
  */
 import { ensurePackageBuilt } from '#scripts/build/buildPackage.mjs'
-import { formatDuration, formatRatio } from '../report'
-import type { Report, Row } from '../report'
-import { COMMAND_JOBS } from './command'
-import { HTTP_JOBS } from './http'
-import type { Job } from './job'
-import { LIBRARY_JOBS } from './library'
-import { PAGE_JOBS } from './page'
+import { formatDuration, formatRatio } from '../report.ts'
+import type { Report, Row } from '../report.ts'
+import { COMMAND_JOBS } from './command.ts'
+import { HTTP_JOBS } from './http.ts'
+import type { Job } from './job.ts'
+import { LIBRARY_JOBS } from './library.ts'
+import { PAGE_JOBS } from './page.ts'
 
 const FACTOR = 10
 /** The width of a formatted duration, such as `1.23 ms`. */

@@ -9,9 +9,9 @@ import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { keccak_256 } from '@noble/hashes/sha3.js'
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
-import { CLIENTS } from './contender'
-import type { Chain, Contender, SignedTransfer } from './contender'
-import { requestJson } from './httpClient'
+import { CLIENTS } from './contender.ts'
+import type { Chain, Contender, SignedTransfer } from './contender.ts'
+import { requestJson } from './httpClient.ts'
 
 /** The package in which anvil's makers publish its executable for this platform. */
 const ANVIL = `@foundry-rs/anvil-${process.platform}-${process.arch === 'x64' ? 'amd64' : process.arch}`

@@ -9,9 +9,9 @@ import { runInNewContext } from 'node:vm'
 import { findRelease } from '#e2e/support/release'
 import { ensurePackageBuilt } from '#scripts/build/buildPackage.mjs'
 import type * as Library from '#server/library/library'
-import { median } from '../measure'
-import { formatDuration, formatNumber, formatRatio } from '../report'
-import type { Report, Row } from '../report'
+import { median } from '../measure.ts'
+import { formatDuration, formatNumber, formatRatio } from '../report.ts'
+import type { Report, Row } from '../report.ts'
 
 /** The sizes of the bursts. The ratios refer to the first. */
 const BURSTS = [2000, 20_000]

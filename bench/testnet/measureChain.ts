@@ -3,10 +3,10 @@ import { spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 import { findFreePort } from '#platform/server/freePort'
-import { median } from '../measure'
-import { CLIENTS } from './contender'
-import type { Chain, Contender, SignedTransfer } from './contender'
-import { closeConnections } from './httpClient'
+import { median } from '../measure.ts'
+import { CLIENTS } from './contender.ts'
+import type { Chain, Contender, SignedTransfer } from './contender.ts'
+import { closeConnections } from './httpClient.ts'
 
 /** The number of single transfers whose time to a final receipt is measured. */
 const LATENCY_SAMPLES = 10

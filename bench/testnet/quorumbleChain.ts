@@ -9,9 +9,9 @@ import { Transaction } from '#core/schema'
 import { transferOf } from '#node/transactions/payloads'
 import { nodeFastSign } from '#platform/crypto/nodeFast'
 import type { TestnetSummary } from '#server/testnet/commandOutput'
-import { CLIENTS } from './contender'
-import type { Chain, Contender } from './contender'
-import { requestJson } from './httpClient'
+import { CLIENTS } from './contender.ts'
+import type { Chain, Contender } from './contender.ts'
+import { requestJson } from './httpClient.ts'
 
 const PROGRAM = fileURLToPath(new URL('../../program/quorumble.mjs', import.meta.url))
 

@@ -6,9 +6,17 @@ import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Status } from '#shared/views/status'
-import { adopt, giveUp, loopbackBytes, POLL_INTERVAL_MS, SERVER_URL, SETTLING_MS, startServer } from '../measuredRoom'
+import {
+  adopt,
+  giveUp,
+  loopbackBytes,
+  POLL_INTERVAL_MS,
+  SERVER_URL,
+  SETTLING_MS,
+  startServer
+} from '../measuredRoom.ts'
 import { DEFAULT_COMMITTEE_SIZE } from '#core/limits'
-import { median } from '../measure'
+import { median } from '../measure.ts'
 import type { VoterAnswers } from '#scripts/test/fixtures/voters'
 
 export interface RoomPlan {

@@ -5,9 +5,9 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { programFile } from '#scripts/build/testPrograms.mjs'
-import { waitFor } from '../support/wait'
-import { CLASS_MS, PhoneClass } from './support/phoneClass'
-import type { Tab } from './support/tab'
+import { waitFor } from '../support/wait.ts'
+import { CLASS_MS, PhoneClass } from './support/phoneClass.ts'
+import type { Tab } from './support/tab.ts'
 
 const BROKEN = 'export function decide({ match }) {\n  return match.nothing.here\n}\n'
 /** It fails only after the trial's turns. */

@@ -1,10 +1,10 @@
 /** Installs the package outside the repository, and uses its room, testnet and class on a WebKit phone. */
 import { afterAll, beforeAll, describe, it } from 'vitest'
-import { install, type Installed } from '../support/installed'
-import { CLASS_MS, PhoneClass } from './support/phoneClass'
-import { INSECURE_HOST } from './support/proxy'
-import { useRoom } from './support/room'
-import type { Tab } from './support/tab'
+import { install, type Installed } from '../support/installed.ts'
+import { CLASS_MS, PhoneClass } from './support/phoneClass.ts'
+import { INSECURE_HOST } from './support/proxy.ts'
+import { useRoom } from './support/room.ts'
+import type { Tab } from './support/tab.ts'
 
 /** Paints one stroke on the pixel wall, and waits until each of the screens shows it as final. */
 async function paintAndWait(phone: Tab, screens: Tab[]): Promise<void> {

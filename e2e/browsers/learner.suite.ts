@@ -1,11 +1,11 @@
 /** The learner's journey, on a phone of each engine: the course's first lessons, a level, an exercise and the workbench. */
 import { readFile } from 'node:fs/promises'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { ENGINES } from './support/driver'
-import { counterexampleInNode } from './support/nodeSearch'
-import { INSECURE_HOST } from './support/proxy'
-import { useRoom } from './support/room'
-import type { Tab } from './support/tab'
+import { ENGINES } from './support/driver.ts'
+import { counterexampleInNode } from './support/nodeSearch.ts'
+import { INSECURE_HOST } from './support/proxy.ts'
+import { useRoom } from './support/room.ts'
+import type { Tab } from './support/tab.ts'
 
 /** Raft draws random timeouts, so its runs also depend on `node.random()`. */
 const FLAWED_RAFT = '#/lab/workbench/raft/votes-for-any-log'

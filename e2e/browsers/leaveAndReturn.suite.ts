@@ -4,9 +4,9 @@
  * 324094).
  */
 import { describe, expect, it } from 'vitest'
-import { waitFor } from '../support/wait'
-import { SECURE_HOST } from './support/proxy'
-import { useRoom } from './support/room'
+import { waitFor } from '../support/wait.ts'
+import { SECURE_HOST } from './support/proxy.ts'
+import { useRoom } from './support/room.ts'
 
 const RETURNS = 8
 const RESUME_MS = 60_000

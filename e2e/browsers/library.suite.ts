@@ -1,16 +1,16 @@
 /** Runs the guide's plain page, which imports `/quorumble.js` from another origin, in each engine. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { firstApplication, guideExamples } from '../support/libraryGuide'
-import { allowPageError } from '../support/pageErrors'
-import { startServer } from '../support/server'
-import type { RunningServer } from '../support/server'
-import { startUserSite } from '../support/userSite'
-import type { UserSite } from '../support/userSite'
-import { Browser } from './support/browser'
-import { ENGINES } from './support/driver'
-import { INSECURE_HOST, SECURE_HOST, startProxy } from './support/proxy'
-import type { Proxy } from './support/proxy'
-import type { Tab } from './support/tab'
+import { firstApplication, guideExamples } from '../support/libraryGuide.ts'
+import { allowPageError } from '../support/pageErrors.ts'
+import { startServer } from '../support/server.ts'
+import type { RunningServer } from '../support/server.ts'
+import { startUserSite } from '../support/userSite.ts'
+import type { UserSite } from '../support/userSite.ts'
+import { Browser } from './support/browser.ts'
+import { ENGINES } from './support/driver.ts'
+import { INSECURE_HOST, SECURE_HOST, startProxy } from './support/proxy.ts'
+import type { Proxy } from './support/proxy.ts'
+import type { Tab } from './support/tab.ts'
 
 const INTERVAL_MS = 500
 

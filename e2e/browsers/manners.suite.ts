@@ -1,10 +1,10 @@
 /** The main journeys end alike when a person double-clicks every button, or leaves the screen after every step. */
 import { readFile } from 'node:fs/promises'
 import { describe, expect, it } from 'vitest'
-import { MEMBERS_END, playMembers, useMembersRoom } from './support/memberJourney'
-import { MANNERS, Person } from './support/person'
-import { INSECURE_HOST } from './support/proxy'
-import { useRoom } from './support/room'
+import { MEMBERS_END, playMembers, useMembersRoom } from './support/memberJourney.ts'
+import { MANNERS, Person } from './support/person.ts'
+import { INSECURE_HOST } from './support/proxy.ts'
+import { useRoom } from './support/room.ts'
 
 type Journey = (person: Person, url: string) => Promise<unknown>
 

@@ -1,9 +1,9 @@
 /** A seed of a match must end in the same state in every engine as in Node. */
 import { describe, expect, it } from 'vitest'
-import { fingerprintsOf, matchInNode } from '../support/matchCommand'
-import { ENGINES } from './support/driver'
-import { INSECURE_HOST } from './support/proxy'
-import { useRoom } from './support/room'
+import { fingerprintsOf, matchInNode } from '../support/matchCommand.ts'
+import { ENGINES } from './support/driver.ts'
+import { INSECURE_HOST } from './support/proxy.ts'
+import { useRoom } from './support/room.ts'
 
 /** The timeout for ten seeds on a busy machine. */
 const MATCH_MS = 240_000

@@ -1,6 +1,6 @@
 /** A phone is a full member of its room. `manners.suite.ts` plays the same journey in two other manners. */
 import { expect, it } from 'vitest'
-import { MEMBERS_END, playMembers, useMembersRoom } from './support/memberJourney'
+import { MEMBERS_END, playMembers, useMembersRoom } from './support/memberJourney.ts'
 
 const room = useMembersRoom()
 

@@ -1,6 +1,6 @@
 /** Tests that Safari's engine keeps the class's cookie on plain http, and returns its student after losing all else. */
 import { describe, expect, it } from 'vitest'
-import { CLASS_MS, PhoneClass } from './support/phoneClass'
+import { CLASS_MS, PhoneClass } from './support/phoneClass.ts'
 
 /** Runs in a page of the site that has no node. It deletes what Safari does after seven days without a visit. */
 async function wipeStorage(): Promise<void> {

@@ -1,11 +1,11 @@
 /** In every engine, the user sees an uncaught error, and the harness fails the test. */
 import { describe, expect, it } from 'vitest'
-import { breakAppsScreen } from '../support/brokenScreen'
-import { checkPageErrors, pageErrors } from '../support/pageErrors'
-import { waitFor } from '../support/wait'
-import { COMMAND_MS, ENGINES } from './support/driver'
-import { INSECURE_HOST } from './support/proxy'
-import { useRoom } from './support/room'
+import { breakAppsScreen } from '../support/brokenScreen.ts'
+import { checkPageErrors, pageErrors } from '../support/pageErrors.ts'
+import { waitFor } from '../support/wait.ts'
+import { COMMAND_MS, ENGINES } from './support/driver.ts'
+import { INSECURE_HOST } from './support/proxy.ts'
+import { useRoom } from './support/room.ts'
 
 describe.each(ENGINES)('errors in %s', engine => {
   const room = useRoom([engine], INSECURE_HOST)

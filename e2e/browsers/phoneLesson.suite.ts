@@ -5,9 +5,9 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
-import { serverStatus } from '../support/node'
-import { waitFor } from '../support/wait'
-import { CLASS_MS, PhoneClass } from './support/phoneClass'
+import { serverStatus } from '../support/node.ts'
+import { waitFor } from '../support/wait.ts'
+import { CLASS_MS, PhoneClass } from './support/phoneClass.ts'
 
 /** The timeout for the server to verify an experiment, or for a paused room to resume. */
 const RESULT_MS = 60_000

@@ -1,10 +1,10 @@
 /** The studio leaves decoding and rotation to the browser, so each engine has to open a phone's photo. */
 import { expect, it, onTestFinished } from 'vitest'
 import { QUADRANTS, syntheticPhoto } from '#scripts/test/fixtures/syntheticPhoto'
-import { startServer } from '../support/server'
-import { Browser } from './support/browser'
-import { ENGINES } from './support/driver'
-import { SECURE_HOST, startProxy } from './support/proxy'
+import { startServer } from '../support/server.ts'
+import { Browser } from './support/browser.ts'
+import { ENGINES } from './support/driver.ts'
+import { SECURE_HOST, startProxy } from './support/proxy.ts'
 
 /** Runs in the page. Drops the photo on the studio, and returns the side and the corners' levels of what it keeps. */
 async function dropPhoto(base64: string, lacksMemory: boolean) {

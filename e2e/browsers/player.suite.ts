@@ -3,14 +3,14 @@
  * form an alliance and use two tabs at once. Each test continues from the previous one.
  */
 import { describe, expect, it } from 'vitest'
-import { serverStatus, waitForAgreement } from '../support/node'
-import { waitFor } from '../support/wait'
-import type { Browser } from './support/browser'
-import { ENGINES } from './support/driver'
-import { movesDuring } from './support/movesDuring'
-import { INSECURE_HOST, SECURE_HOST } from './support/proxy'
-import { useRoom, type Room } from './support/room'
-import type { Tab } from './support/tab'
+import { serverStatus, waitForAgreement } from '../support/node.ts'
+import { waitFor } from '../support/wait.ts'
+import type { Browser } from './support/browser.ts'
+import { ENGINES } from './support/driver.ts'
+import { movesDuring } from './support/movesDuring.ts'
+import { INSECURE_HOST, SECURE_HOST } from './support/proxy.ts'
+import { useRoom, type Room } from './support/room.ts'
+import type { Tab } from './support/tab.ts'
 
 /**
  * The timeout for consensus progress on a quiet machine. It covers the two epochs before a new node

@@ -1,8 +1,8 @@
 /** Firefox's private windows have the API for the origin private file system, but refuse its use. */
 import { afterAll, expect, it } from 'vitest'
-import { startServer } from '../support/server'
-import { Browser } from './support/browser'
-import { SECURE_HOST, startProxy } from './support/proxy'
+import { startServer } from '../support/server.ts'
+import { Browser } from './support/browser.ts'
+import { SECURE_HOST, startProxy } from './support/proxy.ts'
 
 const cleanups: (() => unknown)[] = []
 afterAll(async () => {

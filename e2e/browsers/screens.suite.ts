@@ -3,14 +3,14 @@
  * from the previous one.
  */
 import { afterAll, describe, expect, it } from 'vitest'
-import { serverStatus } from '../support/node'
-import { invitationHashOf, teacherUrlOf } from '../support/teacherUrl'
-import { ENGINES, LAPTOP, PHONE } from './support/driver'
-import { layoutFaults, waitForStableLayout } from './support/layout'
-import { INSECURE_HOST } from './support/proxy'
-import { useRoom, type Room } from './support/room'
-import { makeContactSheets, takeScreenshots } from './support/screenshots'
-import type { Tab } from './support/tab'
+import { serverStatus } from '../support/node.ts'
+import { invitationHashOf, teacherUrlOf } from '../support/teacherUrl.ts'
+import { ENGINES, LAPTOP, PHONE } from './support/driver.ts'
+import { layoutFaults, waitForStableLayout } from './support/layout.ts'
+import { INSECURE_HOST } from './support/proxy.ts'
+import { useRoom, type Room } from './support/room.ts'
+import { makeContactSheets, takeScreenshots } from './support/screenshots.ts'
+import type { Tab } from './support/tab.ts'
 
 interface Screen {
   name: string

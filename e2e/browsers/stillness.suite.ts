@@ -1,14 +1,14 @@
 /** Controls stay in place while a page loads and people arrive, and no notice covers them. */
 import { describe, expect, it } from 'vitest'
-import { serverStatus } from '../support/node'
-import { invitationHashOf, teacherUrlOf } from '../support/teacherUrl'
-import { waitFor } from '../support/wait'
-import { LAPTOP, PHONE } from './support/driver'
-import { movesDuring } from './support/movesDuring'
-import { CLASS_MS } from './support/phoneClass'
-import { INSECURE_HOST } from './support/proxy'
-import { useRoom } from './support/room'
-import type { Tab } from './support/tab'
+import { serverStatus } from '../support/node.ts'
+import { invitationHashOf, teacherUrlOf } from '../support/teacherUrl.ts'
+import { waitFor } from '../support/wait.ts'
+import { LAPTOP, PHONE } from './support/driver.ts'
+import { movesDuring } from './support/movesDuring.ts'
+import { CLASS_MS } from './support/phoneClass.ts'
+import { INSECURE_HOST } from './support/proxy.ts'
+import { useRoom } from './support/room.ts'
+import type { Tab } from './support/tab.ts'
 
 /** The timeout for a node to report that blocks have stopped. */
 const TOAST_MS = 40_000

@@ -1,11 +1,11 @@
 /** Runs the unit tests of everything that uses IndexedDB on each engine's own, on plain http. */
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { probePort } from '../support/server'
-import { runInTab } from './storage/runInTab'
-import { Browser, type BrowserOptions } from './support/browser'
-import { ENGINES, type Engine } from './support/driver'
-import { INSECURE_HOST, startProxy } from './support/proxy'
-import { allowPageError } from '../support/pageErrors'
+import { probePort } from '../support/server.ts'
+import { runInTab } from './storage/runInTab.ts'
+import { Browser, type BrowserOptions } from './support/browser.ts'
+import { ENGINES, type Engine } from './support/driver.ts'
+import { INSECURE_HOST, startProxy } from './support/proxy.ts'
+import { allowPageError } from '../support/pageErrors.ts'
 
 /** `npm test -- --thorough` runs the same files on fake-indexeddb. */
 const CONTRACTS = [

@@ -3,12 +3,12 @@
  * experiment, reload, hide the page and return. Each test continues from the previous one.
  */
 import { describe, expect, it } from 'vitest'
-import { waitFor } from '../support/wait'
-import type { Point } from './support/driver'
-import { movesDuring } from './support/movesDuring'
-import { CLASS_MS, PhoneClass } from './support/phoneClass'
-import { drawnColours } from './support/screenshots'
-import type { Tab } from './support/tab'
+import { waitFor } from '../support/wait.ts'
+import type { Point } from './support/driver.ts'
+import { movesDuring } from './support/movesDuring.ts'
+import { CLASS_MS, PhoneClass } from './support/phoneClass.ts'
+import { drawnColours } from './support/screenshots.ts'
+import type { Tab } from './support/tab.ts'
 
 /** One colour of the wall for each student. */
 const COLOURS = { Red: '#E5484D', Blue: '#3E7BFA', Green: '#30A46C', Orange: '#F5862E' }

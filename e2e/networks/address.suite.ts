@@ -1,10 +1,10 @@
 /** The address that a laptop advertises, with several adapters and on changing networks. */
 import { afterEach, expect, it } from 'vitest'
-import { stopDrawing, showTab } from '../support/page'
-import { waitFor } from '../support/wait'
-import { Host, removeAllHosts } from './support/host'
-import { Lan } from './support/lan'
-import { startServerOn } from './support/programs'
+import { stopDrawing, showTab } from '../support/page.ts'
+import { waitFor } from '../support/wait.ts'
+import { Host, removeAllHosts } from './support/host.ts'
+import { Lan } from './support/lan.ts'
+import { startServerOn } from './support/programs.ts'
 import {
   classLink,
   expectHealthyRoom,
@@ -16,7 +16,7 @@ import {
   SETTLE_MS,
   startClass,
   expectPaymentWorks
-} from './support/room'
+} from './support/room.ts'
 
 afterEach(removeAllHosts)
 

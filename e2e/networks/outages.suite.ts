@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { removeAllHosts } from './support/host'
+import { removeAllHosts } from './support/host.ts'
 import {
   expectHealthyRoom,
   expectPaymentWorks,
@@ -15,7 +15,7 @@ import {
   statuses,
   waitForDirectLinks,
   waitForFinalBlocks
-} from './support/room'
+} from './support/room.ts'
 
 const SHORT_OUTAGE_MS = 30_000
 const LONG_OUTAGE_MS = 180_000

@@ -1,11 +1,11 @@
 /** A class behind nginx, below a path. */
 import { resolve } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { waitForStatus } from '../support/node'
-import { waitFor } from '../support/wait'
-import { PUBLIC_NAME, removeAllHosts } from './support/host'
-import { Lan } from './support/lan'
-import { documentedSite, startNginx, startServerOn } from './support/programs'
+import { waitForStatus } from '../support/node.ts'
+import { waitFor } from '../support/wait.ts'
+import { PUBLIC_NAME, removeAllHosts } from './support/host.ts'
+import { Lan } from './support/lan.ts'
+import { documentedSite, startNginx, startServerOn } from './support/programs.ts'
 import {
   classLink,
   expectHealthyRoom,
@@ -16,7 +16,7 @@ import {
   reported,
   SETTLE_MS,
   waitForDirectLinks
-} from './support/room'
+} from './support/room.ts'
 
 const ROOM_URL = `https://${PUBLIC_NAME}/quorumble/`
 /**

@@ -4,13 +4,13 @@
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { appIn } from '../support/apps'
-import { press } from '../support/classroom'
-import { showTab } from '../support/page'
-import { askPrepared, downloadResults, prepareQuestions, waitForResult } from '../support/teacher'
-import { waitFor } from '../support/wait'
-import { removeAllHosts } from './support/host'
-import { expectHealthyRoom, LAPTOP_URL, projectorUrl, reported, SETTLE_MS, startClass } from './support/room'
+import { appIn } from '../support/apps.ts'
+import { press } from '../support/classroom.ts'
+import { showTab } from '../support/page.ts'
+import { askPrepared, downloadResults, prepareQuestions, waitForResult } from '../support/teacher.ts'
+import { waitFor } from '../support/wait.ts'
+import { removeAllHosts } from './support/host.ts'
+import { expectHealthyRoom, LAPTOP_URL, projectorUrl, reported, SETTLE_MS, startClass } from './support/room.ts'
 
 const NAMES = ['Anna', 'Ben', 'Cleo', 'Dev']
 const LESSON_MS = 15 * 60_000

@@ -3,9 +3,9 @@
  * is behind a NAT. nginx and coturn use the configurations from the manual.
  */
 import { afterEach, expect, it } from 'vitest'
-import { PUBLIC_NAME, removeAllHosts } from './support/host'
-import { Lan } from './support/lan'
-import { documentedSite, startNginx, startServerOn, startTurnServer } from './support/programs'
+import { PUBLIC_NAME, removeAllHosts } from './support/host.ts'
+import { Lan } from './support/lan.ts'
+import { documentedSite, startNginx, startServerOn, startTurnServer } from './support/programs.ts'
 import {
   directLinks,
   classLink,
@@ -16,7 +16,7 @@ import {
   statuses,
   waitForDirectLinks,
   waitForFinalBlocks
-} from './support/room'
+} from './support/room.ts'
 
 afterEach(removeAllHosts)
 

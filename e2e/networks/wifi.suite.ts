@@ -1,7 +1,7 @@
 /** A class on an ordinary Wi-Fi, over plain http and with the server's default settings. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { waitFor } from '../support/wait'
-import { removeAllHosts } from './support/host'
+import { waitFor } from '../support/wait.ts'
+import { removeAllHosts } from './support/host.ts'
 import {
   directLinks,
   expectHealthyRoom,
@@ -12,7 +12,7 @@ import {
   statuses,
   waitForDirectLinks,
   waitForFinalBlocks
-} from './support/room'
+} from './support/room.ts'
 
 describe('a class over plain http', () => {
   let room

@@ -1,8 +1,8 @@
 /** Checks how a running application fits a phone. */
 import type { Locator, Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { appIn } from './apps'
-import { PHONE } from './classroom'
+import { appIn } from './apps.ts'
+import { PHONE } from './classroom.ts'
 
 /** A phone with the space that Safari's bars leave on an iPhone. */
 export const SHORT_PHONE = { ...PHONE, viewport: { width: 390, height: 664 } }

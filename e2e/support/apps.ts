@@ -1,8 +1,8 @@
 /** Opens applications on the room's page, and reaches into their frames. */
 import { readFileSync } from 'node:fs'
 import type { FrameLocator, Locator, Page } from 'playwright-core'
-import { APPEAR_MS } from './page'
-import { waitFor } from './wait'
+import { APPEAR_MS } from './page.ts'
+import { waitFor } from './wait.ts'
 
 /** Returns the document of the only application within a page or an element. */
 export const appIn = (container: Page | Locator): FrameLocator =>

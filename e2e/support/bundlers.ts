@@ -7,10 +7,10 @@ import { once } from 'node:events'
 import { cp, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { environment, npm } from './installed'
-import { probePort } from './server'
-import { startUserSite } from './userSite'
-import { scaleTimeout, waitFor } from './wait'
+import { environment, npm } from './installed.ts'
+import { probePort } from './server.ts'
+import { startUserSite } from './userSite.ts'
+import { scaleTimeout, waitFor } from './wait.ts'
 
 /** The time after which a bundler that hangs is ended. */
 const BUILD_MS = 120_000

@@ -1,9 +1,9 @@
 /** Compares what the projector shows with what one student's phone shows. */
 import type { Locator, Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { FINAL_MS } from './classroom'
-import { status } from './node'
-import { waitFor } from './wait'
+import { FINAL_MS } from './classroom.ts'
+import { status } from './node.ts'
+import { waitFor } from './wait.ts'
 
 /** The two layouts break their lines differently. */
 const plain = (text: string): string => text.replaceAll(/\s+/g, ' ').trim()

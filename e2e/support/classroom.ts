@@ -4,13 +4,13 @@
  */
 import { devices } from 'playwright-core'
 import type { BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
-import { scanQrCode } from './qrScanner'
-import { sharedBrowser } from './chromium'
-import { showTab, hideTab, openPage, stopDrawing } from './page'
-import type { TabVisibility } from './page'
-import type { RunningServer } from './server'
-import { projectorHashOn, teacherUrlOf } from './teacherUrl'
-import { waitFor } from './wait'
+import { scanQrCode } from './qrScanner.ts'
+import { sharedBrowser } from './chromium.ts'
+import { showTab, hideTab, openPage, stopDrawing } from './page.ts'
+import type { TabVisibility } from './page.ts'
+import type { RunningServer } from './server.ts'
+import { projectorHashOn, teacherUrlOf } from './teacherUrl.ts'
+import { waitFor } from './wait.ts'
 
 /**
  * The timeout for tabs to start, register and become validators. It is several times what they need

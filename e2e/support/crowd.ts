@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { RunningServer } from './server'
+import type { RunningServer } from './server.ts'
 
 const SCRIPT = fileURLToPath(new URL('../../scripts/test/fixtures/crowd.ts', import.meta.url))
 

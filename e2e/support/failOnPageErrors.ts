@@ -1,7 +1,7 @@
 /** Runs before each file of browser tests, and fails a test if one of its pages had an error that it did not allow. */
 import { afterAll, afterEach, beforeAll, beforeEach } from 'vitest'
-import { checkPageErrors, forgetAllowedErrors } from './pageErrors'
-import './watchPlaywright'
+import { checkPageErrors, forgetAllowedErrors } from './pageErrors.ts'
+import './watchPlaywright.ts'
 
 // An error stays allowed while its test cleans up.
 beforeAll(() => forgetAllowedErrors())

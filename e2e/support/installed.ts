@@ -8,8 +8,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
-import { probePort } from './server'
-import { scaleTimeout, waitFor } from './wait'
+import { probePort } from './server.ts'
+import { scaleTimeout, waitFor } from './wait.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 

@@ -8,13 +8,13 @@
  */
 import type { BrowserContext, Page } from 'playwright-core'
 import type { SmallDisk } from '#scripts/test/fixtures/smallDisk'
-import { fillQuota, inspectDatabase, freeQuota, wipeDatabase } from './database'
-import { crashTab } from './tabFaults'
-import { serverStatus, status, waitForStatus } from './node'
-import { openPage } from './page'
-import { ProfileBrowser } from './profile'
-import { startServer, type RunningServer } from './server'
-import { waitFor } from './wait'
+import { fillQuota, inspectDatabase, freeQuota, wipeDatabase } from './database.ts'
+import { crashTab } from './tabFaults.ts'
+import { serverStatus, status, waitForStatus } from './node.ts'
+import { openPage } from './page.ts'
+import { ProfileBrowser } from './profile.ts'
+import { startServer, type RunningServer } from './server.ts'
+import { waitFor } from './wait.ts'
 
 /**
  * The number of tabs. With the server they make four validators, the smallest room in which all

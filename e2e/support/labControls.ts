@@ -1,12 +1,12 @@
 /** Operates the lab with only a keyboard, or by touch on a phone, behind one interface. */
 import { afterAll, afterEach, beforeAll } from 'vitest'
 import type { BrowserContext, Locator, Page } from 'playwright-core'
-import { sharedBrowser } from './chromium'
-import { tap } from './pace'
-import { openPage } from './page'
-import { reporter } from './report'
-import { startStaticServer } from './staticServer'
-import type { StaticServer } from './staticServer'
+import { sharedBrowser } from './chromium.ts'
+import { tap } from './pace.ts'
+import { openPage } from './page.ts'
+import { reporter } from './report.ts'
+import { startStaticServer } from './staticServer.ts'
+import type { StaticServer } from './staticServer.ts'
 
 /** The names of a run's first nodes, in order. */
 const NODE_NAMES = ['Moth', 'Fern', 'Otter', 'Wren', 'Quartz'] as const

@@ -1,7 +1,7 @@
 /** Uses the browser library from a developer's page, as a script of that page would. */
 import type { BrowserContext, Page } from 'playwright-core'
-import { recordConsole } from './page'
-import { scaleTimeout, withinMs } from './wait'
+import { recordConsole } from './page.ts'
+import { scaleTimeout, withinMs } from './wait.ts'
 
 /** The timeout of one script, which may wait for several blocks or for a lookup to give up. */
 const SCRIPT_MS = 90_000

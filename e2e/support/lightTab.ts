@@ -7,11 +7,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { chromium } from 'playwright-core'
 import type { BrowserContext, Page } from 'playwright-core'
-import { launchOptions, sharedBrowser, withoutServiceWorkers } from './chromium'
-import { SETTLED_SCRIPT } from './database'
-import { consoleOf, recordConsole } from './page'
-import { waitFor } from './wait'
-import type { WireMeter } from './wireMeter'
+import { launchOptions, sharedBrowser, withoutServiceWorkers } from './chromium.ts'
+import { SETTLED_SCRIPT } from './database.ts'
+import { consoleOf, recordConsole } from './page.ts'
+import { waitFor } from './wait.ts'
+import type { WireMeter } from './wireMeter.ts'
 
 export interface LightSyncStats {
   /** The time until the page was ready to join. A real user's reaction time is not included. */

@@ -1,8 +1,8 @@
 /** Helpers that query and control a tab's node through the public console API. */
 import type { BrowserContext, Page } from 'playwright-core'
-import { consoleOf, openPage } from './page'
-import type { TabVisibility } from './page'
-import { scaleTimeout, waitFor, withinMs } from './wait'
+import { consoleOf, openPage } from './page.ts'
+import type { TabVisibility } from './page.ts'
+import { scaleTimeout, waitFor, withinMs } from './wait.ts'
 
 /**
  * The timeout from joining to having an identity. Four tabs may be loading the node's code on two

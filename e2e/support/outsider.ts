@@ -1,8 +1,8 @@
 /** Collects what someone outside a class can read, and searches it for a text in any encoding. */
 import type { Page } from 'playwright-core'
-import { SETTLED_SCRIPT } from './database'
-import { logOf, status } from './node'
-import { consoleOf } from './page'
+import { SETTLED_SCRIPT } from './database.ts'
+import { logOf, status } from './node.ts'
+import { consoleOf } from './page.ts'
 
 /** Texts by where they came from. Binary data is in hex. */
 export type Sources = Record<string, string>

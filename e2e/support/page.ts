@@ -2,7 +2,7 @@
  * Helpers that open tabs, switch them between visible and hidden, and record their console output.
  */
 import type { BrowserContext, Page } from 'playwright-core'
-import { scaleTimeout } from './wait'
+import { scaleTimeout } from './wait.ts'
 
 /** The maximum number of console lines retained per page. */
 const CONSOLE_LINES = 500

@@ -2,7 +2,7 @@
  * Helpers that create and inspect a tab's plots (its proof-of-space data) through the console API.
  */
 import type { Page } from 'playwright-core'
-import { waitFor } from './wait'
+import { waitFor } from './wait.ts'
 
 interface Plot {
   name: string

@@ -7,8 +7,8 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { chromium, type Browser, type BrowserContext } from 'playwright-core'
-import { FLAGS, ordinaryChromium, sandboxFlags, withoutServiceWorkers } from './chromium'
-import { waitFor } from './wait'
+import { FLAGS, ordinaryChromium, sandboxFlags, withoutServiceWorkers } from './chromium.ts'
+import { waitFor } from './wait.ts'
 
 /** The timeout for launching the browser, which is enough for a busy two-core machine. */
 const LAUNCH_TIMEOUT_MS = 60_000

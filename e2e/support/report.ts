@@ -4,9 +4,9 @@ import { basename, dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { status } from './node'
-import { consoleOf } from './page'
-import { withinMs } from './wait'
+import { status } from './node.ts'
+import { consoleOf } from './page.ts'
+import { withinMs } from './wait.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const results = join(root, 'test-results')

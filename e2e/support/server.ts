@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { AS_TREE, signalTree } from '#scripts/build/processTree.mjs'
 import { programFile } from '#scripts/build/testPrograms.mjs'
-import { scaleBlockInterval, waitFor } from './wait'
+import { scaleBlockInterval, waitFor } from './wait.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 

@@ -4,7 +4,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { extname, join, normalize, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { serverHeaders } from './serverHeaders'
+import { serverHeaders } from './serverHeaders.ts'
 
 const dist = fileURLToPath(new URL('../../dist', import.meta.url))
 

@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
-import { hideTab, showTab } from './page'
+import { hideTab, showTab } from './page.ts'
 
 interface WorkerControls {
   /** Pauses the workers in the debugger, so that no timer fires and no message is handled. */

@@ -1,8 +1,8 @@
 /** Asks questions and reads the results of a lesson on the teacher's screen. */
 import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
-import { press, VOTES_MS } from './classroom'
-import { scaleTimeout } from './wait'
+import { press, VOTES_MS } from './classroom.ts'
+import { scaleTimeout } from './wait.ts'
 
 /** Waits until the running experiment has lasted long enough to have a result. */
 export async function waitForResult(teacher: Page, ms = VOTES_MS): Promise<void> {

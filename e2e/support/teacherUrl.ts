@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import type { Page } from 'playwright-core'
 import { programFile } from '#scripts/build/testPrograms.mjs'
-import type { RunningServer } from './server'
+import type { RunningServer } from './server.ts'
 
 /** Does what an operator does when the server's output is redirected. */
 export async function teacherUrlOf({ dataDir, port }: Pick<RunningServer, 'dataDir' | 'port'>): Promise<string> {

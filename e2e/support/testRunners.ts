@@ -5,8 +5,8 @@
 import { execFile } from 'node:child_process'
 import { cp, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { environment, npm } from './installed'
-import { scaleTimeout } from './wait'
+import { environment, npm } from './installed.ts'
+import { scaleTimeout } from './wait.ts'
 
 /** The time after which a runner that hangs is ended. */
 const RUN_MS = 120_000

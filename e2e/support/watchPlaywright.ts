@@ -1,6 +1,6 @@
 /** Makes every context that Playwright opens in this process report its errors, whichever way a test launches it. */
 import { chromium, type Browser, type BrowserContext, type Page } from 'playwright-core'
-import { readConsoleLine, recordPageError, WATCH_ERRORS_SCRIPT } from './pageErrors'
+import { readConsoleLine, recordPageError, WATCH_ERRORS_SCRIPT } from './pageErrors.ts'
 
 /** The scripts of the page's workers and of the library's. An application's worker has a blob URL without an origin. */
 const OWN_WORKER = /\.worker\b|^blob:http/

@@ -4,10 +4,10 @@
  */
 import type { BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { afterAll, beforeAll } from 'vitest'
-import { SOFTWARE_GPU_FLAGS, launchBrowser, sharedBrowser } from './chromium'
-import { withReport } from './report'
-import { startStaticServer } from './staticServer'
-import type { HostOptions, StaticServer } from './staticServer'
+import { SOFTWARE_GPU_FLAGS, launchBrowser, sharedBrowser } from './chromium.ts'
+import { withReport } from './report.ts'
+import { startStaticServer } from './staticServer.ts'
+import type { HostOptions, StaticServer } from './staticServer.ts'
 
 interface Visit {
   url: string

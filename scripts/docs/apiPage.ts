@@ -16,7 +16,7 @@ import { newKey, signTransaction, startNode } from '#server/library/library'
 import { openNode } from '#server/node/openNode'
 import { readOptions } from '#server/cli/options/options'
 import { startServer } from '#server/server'
-import { keepExamples } from './keptExamples'
+import { keepExamples } from './keptExamples.ts'
 
 export interface ApiExample {
   endpoint: Endpoint

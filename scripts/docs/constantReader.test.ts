@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ConstantReader } from './constantReader'
+import { ConstantReader } from './constantReader.ts'
 
 const FILES: Record<string, string> = {
   'a/one.ts': `

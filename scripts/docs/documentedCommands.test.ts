@@ -5,8 +5,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ScriptView } from '#agent/script/view'
 import { openSandbox } from '#platform/sandbox/quickjs'
-import { openExampleFolder } from './exampleFolder'
-import type { ExampleFolder } from './exampleFolder'
+import { openExampleFolder } from './exampleFolder.ts'
+import type { ExampleFolder } from './exampleFolder.ts'
 import {
   AFTER_SERVER_STOPS,
   agentCommands,
@@ -16,10 +16,10 @@ import {
   RUN_ELSEWHERE,
   SERVER_COMMAND,
   WHILE_SERVER_RUNS
-} from './knownExamples'
-import type { Run } from './knownExamples'
-import { currentManual, releasedManual } from './manualExamples'
-import type { Manual } from './manualExamples'
+} from './knownExamples.ts'
+import type { Run } from './knownExamples.ts'
+import { currentManual, releasedManual } from './manualExamples.ts'
+import type { Manual } from './manualExamples.ts'
 
 const current = currentManual()
 const released = releasedManual()

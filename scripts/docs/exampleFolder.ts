@@ -11,8 +11,8 @@ import { STOP_CHANNEL, stopCleanly } from '#server/testing/stopCleanly'
 import type { Status } from '#shared/views/status'
 import { programFile } from '../build/testPrograms.mjs'
 import { scaledTimeout } from '../test/timeouts.mjs'
-import { SERVER_COMMAND, SERVER_URL } from './knownExamples'
-import type { Run } from './knownExamples'
+import { SERVER_COMMAND, SERVER_URL } from './knownExamples.ts'
+import type { Run } from './knownExamples.ts'
 
 /** Shorter than a test's limit, so that an example that hangs fails like any other, and leaves no process behind. */
 const EXAMPLE_TIMEOUT_MS = scaledTimeout(120_000)

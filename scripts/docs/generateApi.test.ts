@@ -5,11 +5,11 @@
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { ENDPOINTS } from '#server/http/endpoints'
-import { collectApiExamples, renderEndpointIntro, showsResponse } from './apiPage'
-import type { ApiExample } from './apiPage'
-import { buildOpenApi, templateOf } from './openApi'
-import type { OpenApi } from './openApi'
-import { schemaViolations } from './schemaViolations'
+import { collectApiExamples, renderEndpointIntro, showsResponse } from './apiPage.ts'
+import type { ApiExample } from './apiPage.ts'
+import { buildOpenApi, templateOf } from './openApi.ts'
+import type { OpenApi } from './openApi.ts'
+import { schemaViolations } from './schemaViolations.ts'
 
 const page = readFileSync(new URL('../../docs/reference/api.md', import.meta.url), 'utf8')
 

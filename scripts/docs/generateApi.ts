@@ -4,8 +4,8 @@
  * docs/openapi.json.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
-import { collectApiExamples, renderApiPage } from './apiPage'
-import { buildOpenApi } from './openApi'
+import { collectApiExamples, renderApiPage } from './apiPage.ts'
+import { buildOpenApi } from './openApi.ts'
 import { parseFlags } from '../build/parseFlags.mjs'
 
 const { values } = parseFlags({ options: { write: { type: 'boolean', default: false } } })

@@ -27,11 +27,11 @@ import { sampleOf } from '#core/testing/sample'
 import type { Draw } from '#core/testing/sample'
 import { decodeMessage, encodeMessage, MESSAGES } from '#core/encoding/wire'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { buildCatalogue, MESSAGE_NAMES, RECORD_NAMES, TRANSACTION_NAMES } from './catalogue/buildCatalogue'
-import { buildExamples } from './catalogue/examples'
-import { isContainer, OFFSET, spansOf } from './catalogue/schemaLayout'
-import { RECORD_MEANINGS } from './catalogue/meanings'
-import { renderCatalogueJson, renderMessagesPage } from './catalogue/renderCatalogue'
+import { buildCatalogue, MESSAGE_NAMES, RECORD_NAMES, TRANSACTION_NAMES } from './catalogue/buildCatalogue.ts'
+import { buildExamples } from './catalogue/examples.ts'
+import { isContainer, OFFSET, spansOf } from './catalogue/schemaLayout.ts'
+import { RECORD_MEANINGS } from './catalogue/meanings.ts'
+import { renderCatalogueJson, renderMessagesPage } from './catalogue/renderCatalogue.ts'
 
 const examples = buildExamples()
 const catalogue = buildCatalogue(examples)

@@ -7,11 +7,11 @@
  * after changing a schema, a limit or a term; a test fails until you do.
  */
 import { writeFileSync } from 'node:fs'
-import { buildCatalogue } from './catalogue/buildCatalogue'
-import { buildExamples } from './catalogue/examples'
-import { renderCatalogueJson, renderMessagesPage } from './catalogue/renderCatalogue'
-import { renderGlossaryPage } from './glossaryPage'
-import { renderLimitsPage } from './limitsPage'
+import { buildCatalogue } from './catalogue/buildCatalogue.ts'
+import { buildExamples } from './catalogue/examples.ts'
+import { renderCatalogueJson, renderMessagesPage } from './catalogue/renderCatalogue.ts'
+import { renderGlossaryPage } from './glossaryPage.ts'
+import { renderLimitsPage } from './limitsPage.ts'
 import { parseFlags } from '../build/parseFlags.mjs'
 import { root } from '../build/runCommand.mjs'
 

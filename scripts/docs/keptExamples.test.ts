@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { keepExamples } from './keptExamples'
+import { keepExamples } from './keptExamples.ts'
 
 const section = (body, intro = 'Old words.') =>
   `## GET /api/x\n\n${intro}\n\n\`\`\`json\n${JSON.stringify(body)}\n\`\`\`\n`

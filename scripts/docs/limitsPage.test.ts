@@ -7,8 +7,8 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { portableRelative } from '../build/portablePath.mjs'
-import { ConstantReader } from './constantReader'
-import { renderLimitsPage } from './limitsPage'
+import { ConstantReader } from './constantReader.ts'
+import { renderLimitsPage } from './limitsPage.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 

@@ -2,7 +2,7 @@
  * Generates docs/reference/limits.md, which lists the limits that a user, an operator or a programmer can meet. The
  * text is written here, and each value is read from the source.
  */
-import { ConstantReader } from './constantReader'
+import { ConstantReader } from './constantReader.ts'
 
 const CORE = 'src/core/limits.ts'
 const QUESTIONS = 'src/shared/classroom/classQuestions.ts'

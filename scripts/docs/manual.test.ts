@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join, matchesGlob } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { root } from '../build/runCommand.mjs'
-import { brokenLinks, manualPages } from './manual'
+import { brokenLinks, manualPages } from './manual.ts'
 
 const read = (path: string) => readFileSync(join(root, path), 'utf8')
 const manifest = JSON.parse(read('package.json'))

@@ -13,8 +13,8 @@ import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import type { FlawedRule } from '#sim/flawedRules/flawedRule'
 import { FLAWED_RULES } from '#sim/flawedRules/index'
 import { formatOutcome } from '#sim/flawedRules/report'
-import { renderFlawedRulesPage } from './flawedRulesPage'
-import type { RuleResults } from './flawedRulesPage'
+import { renderFlawedRulesPage } from './flawedRulesPage.ts'
+import type { RuleResults } from './flawedRulesPage.ts'
 import { parseFlags } from '../build/parseFlags.mjs'
 
 const { values } = parseFlags({

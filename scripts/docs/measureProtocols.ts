@@ -8,7 +8,7 @@
  */
 import { writeFileSync } from 'node:fs'
 import { parseFlags } from '../build/parseFlags.mjs'
-import { COSTS_FILE, measureCosts } from './protocolCosts'
+import { COSTS_FILE, measureCosts } from './protocolCosts.ts'
 
 const { values } = parseFlags({ options: { write: { type: 'boolean', default: false } } })
 const costs = measureCosts()

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { COMMON_ERRORS, ENDPOINTS, OTHER_CODES } from '#server/http/endpoints'
 import type { Endpoint } from '#server/http/endpoints'
-import { TypeSchemas } from './typeSchemas'
-import type { Schema } from './typeSchemas'
+import { TypeSchemas } from './typeSchemas.ts'
+import type { Schema } from './typeSchemas.ts'
 
 interface Response {
   description: string

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import type { Fault } from '#shared/workbench/workbench'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
 import { traceRun } from '#workbench/check'
-import { COSTS_FILE, firstDecisionCost, leaderCrash, measureCosts } from './protocolCosts'
+import { COSTS_FILE, firstDecisionCost, leaderCrash, measureCosts } from './protocolCosts.ts'
 
 function run(id: string, faults: Fault[] = []) {
   const source = readFileSync(new URL(`../../public/protocols/${id}.js`, import.meta.url), 'utf8')

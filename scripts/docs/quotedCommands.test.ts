@@ -7,7 +7,7 @@ import { SERVER_FLAGS } from '#server/cli/options/serverFlags'
 import { TESTNET_FLAGS } from '#server/testnet/command'
 import { FLAGS as SIM_FLAGS } from '#sim/cli/flags'
 import { root } from '../build/runCommand.mjs'
-import { currentManual } from './manualExamples'
+import { currentManual } from './manualExamples.ts'
 
 const read = (path: string) => readFileSync(join(root, path), 'utf8')
 const { scripts: npmScripts, version } = JSON.parse(read('package.json')) as {

@@ -2,7 +2,7 @@
  * Checks a value against a schema from `TypeSchemas`. It is stricter than JSON Schema in one way: a
  * property that the schema does not declare is a violation.
  */
-import type { Schema } from './typeSchemas'
+import type { Schema } from './typeSchemas.ts'
 
 const typeOf = (value: unknown): string => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value)
 

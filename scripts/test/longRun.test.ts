@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { root } from '../build/runCommand.mjs'
-import { loadRecord, saveRecord } from './longRunRecord'
+import { loadRecord, saveRecord } from './longRunRecord.ts'
 import { scaledTimeout } from './timeouts.mjs'
 
 it('reports, repeats and verifies the seeds of the latest run', { timeout: scaledTimeout(120_000) }, () => {

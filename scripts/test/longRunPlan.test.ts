@@ -4,8 +4,8 @@ import { FAMILIES } from '#core/families/registry'
 import { planCampaign } from '#sim/cli/campaign'
 import { FLAGS, readOptions } from '#sim/cli/flags'
 import { ALL_ADVERSARY_KINDS } from '#sim/engine/scenario'
-import { limitSeeds, planBatches, simulatorArgs } from './longRunPlan'
-import type { Batch, Selection } from './longRunPlan'
+import { limitSeeds, planBatches, simulatorArgs } from './longRunPlan.ts'
+import type { Batch, Selection } from './longRunPlan.ts'
 
 /** Returns about as many batches as two cores run in two hours. */
 function firstBatches(firstSeed: number, selection?: Selection): Batch[] {

@@ -1,7 +1,7 @@
 /** The results of the latest `npm run sim:long`, which `--status`, `--again` and `--verify` read. */
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
-import type { Batch } from './longRunPlan'
+import type { Batch } from './longRunPlan.ts'
 
 export interface SeedOutcome {
   /** A batch that consists of this seed alone. */

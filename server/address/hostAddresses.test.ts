@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { adapter } from '../testing/adapters'
-import { hostAddresses } from './hostAddresses'
-import { listAdapters, NO_ROUTING, parseLinuxRouting, parseMacRouting, parseWindowsRouting } from './systemNetwork'
-import type { Adapters } from './systemNetwork'
+import { adapter } from '../testing/adapters.ts'
+import { hostAddresses } from './hostAddresses.ts'
+import { listAdapters, NO_ROUTING, parseLinuxRouting, parseMacRouting, parseWindowsRouting } from './systemNetwork.ts'
+import type { Adapters } from './systemNetwork.ts'
 
 const hostsOf = (listenHost: string, adapters: Adapters, routing = NO_ROUTING): string[] =>
   hostAddresses(listenHost, adapters, routing).map(({ host }) => host)

@@ -1,7 +1,7 @@
 /** Ranks this machine's addresses by how likely it is that a student's device can reach them. */
 import { isIP } from 'node:net'
 import type { AddressKind } from '#shared/classroom/classAddress'
-import type { Adapters, Routing } from './systemNetwork'
+import type { Adapters, Routing } from './systemNetwork.ts'
 
 export interface HostAddress {
   /** The host as a URL spells it, so an IPv6 address is in brackets. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { readOptions } from '../cli/options/options'
-import { publicMultiaddrs } from '../node/publicMultiaddrs'
-import { adapter } from '../testing/adapters'
-import { typedAddress } from './publicUrl'
+import { readOptions } from '../cli/options/options.ts'
+import { publicMultiaddrs } from '../node/publicMultiaddrs.ts'
+import { adapter } from '../testing/adapters.ts'
+import { typedAddress } from './publicUrl.ts'
 
 const read = (text: string) => readOptions(['--public-url', text], {})!.publicUrl!
 

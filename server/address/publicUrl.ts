@@ -1,7 +1,7 @@
 /** Validates `--public-url`, and formats a page's URL for people who will type it. */
 import { domainToUnicode } from 'node:url'
-import { StartError } from '../cli/startError'
-import { listensEverywhere } from './hostAddresses'
+import { StartError } from '../cli/startError.ts'
+import { listensEverywhere } from './hostAddresses.ts'
 
 /** The maximum length of a page's URL. A longer one makes a QR code too dense for a projector. */
 const MAX_URL_LENGTH = 300

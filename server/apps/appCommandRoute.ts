@@ -6,10 +6,10 @@ import type { ClassApps } from '#shared/apps/apps'
 import { AppCommand } from '#shared/apps/appSchemas'
 import type { NameOf } from '#shared/classroom/typedNames'
 import { parseJson } from '#shared/parse'
-import { readRequestBody } from '../http/requestBody'
-import type { ServerNode } from '../node/serverNode'
-import { ClassAppCommands } from './classApps'
-import type { Author, HostedApps } from './hostedApps'
+import { readRequestBody } from '../http/requestBody.ts'
+import type { ServerNode } from '../node/serverNode.ts'
+import { ClassAppCommands } from './classApps.ts'
+import type { Author, HostedApps } from './hostedApps.ts'
 
 /** JSON doubles each quote and line break of a file, and adds its name. */
 const MAX_COMMAND_BYTES = 2 * MAX_APP_BYTES + 2048

@@ -7,9 +7,9 @@ import { checkAppSize, checkSelfContained, decodeAppFile } from '#shared/apps/ap
 import type { AppFile } from '#shared/apps/apps'
 import { expandHome } from '#platform/server/homePath'
 import { printError } from '#platform/server/output'
-import { StartError } from '../cli/startError'
-import { newApp } from './hostedApps'
-import type { HostedApps } from './hostedApps'
+import { StartError } from '../cli/startError.ts'
+import { newApp } from './hostedApps.ts'
+import type { HostedApps } from './hostedApps.ts'
 
 const isFile = (path: string): boolean => existsSync(expandHome(path)) && statSync(expandHome(path)).isFile()
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { titleOf } from './appTitle'
+import { titleOf } from './appTitle.ts'
 
 it.each([
   ['<title>\n Q &amp; A\u202e </title>', 'Q & A'],

@@ -5,10 +5,10 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { CREDENTIAL_HEADER, MAX_APP_BYTES, MAX_HOSTED_APPS } from '#shared/apps/apps'
 import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'
-import { RELEASE_DE6050D3, scratchFolder } from '../testing/released'
-import { ClassAppCommands } from './classApps'
-import { serveClass } from '../testing/servedClass'
-import { HostedApps, MAX_OFFERED_BYTES, newApp } from './hostedApps'
+import { RELEASE_DE6050D3, scratchFolder } from '../testing/released.ts'
+import { ClassAppCommands } from './classApps.ts'
+import { serveClass } from '../testing/servedClass.ts'
+import { HostedApps, MAX_OFFERED_BYTES, newApp } from './hostedApps.ts'
 
 const fileOf = (title: string, fileName = 'vote.html') => ({
   fileName,

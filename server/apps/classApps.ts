@@ -7,9 +7,9 @@ import type { NameOf } from '#shared/classroom/typedNames'
 import type { Status } from '#shared/views/status'
 import { featuresOf } from '#core/state/version'
 import { HandledRequests } from '#classHost/handledRequests'
-import type { HostedApp } from './appsFile'
-import { creditOf, newApp, UNKNOWN_APP } from './hostedApps'
-import type { Author, HostedApps } from './hostedApps'
+import type { HostedApp } from './appsFile.ts'
+import { creditOf, newApp, UNKNOWN_APP } from './hostedApps.ts'
+import type { Author, HostedApps } from './hostedApps.ts'
 
 const NO_CHANNELS: ApiFailure = {
   ok: false,

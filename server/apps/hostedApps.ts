@@ -7,10 +7,10 @@ import type { NameOf } from '#shared/classroom/typedNames'
 import type { Hex } from '#shared/hex'
 import { describeWriteFailure } from '#platform/server/atomicFile'
 import { printError } from '#platform/server/output'
-import { notSaved } from '../node/notSaved'
-import { describeAppsFailure, NO_APPS, readAppsFile, removeAppsDraft, writeAppsFile } from './appsFile'
-import type { AppsRecord, HostedApp } from './appsFile'
-import { titleOf } from './appTitle'
+import { notSaved } from '../node/notSaved.ts'
+import { describeAppsFailure, NO_APPS, readAppsFile, removeAppsDraft, writeAppsFile } from './appsFile.ts'
+import type { AppsRecord, HostedApp } from './appsFile.ts'
+import { titleOf } from './appTitle.ts'
 import {
   describeOfferFailure,
   readOffers,
@@ -18,8 +18,8 @@ import {
   removeOfferDrafts,
   syncOffers,
   writeOffer
-} from './offersFolder'
-import type { Offer } from './offersFolder'
+} from './offersFolder.ts'
+import type { Offer } from './offersFolder.ts'
 
 /** Enough random bytes that two ids or launches of one room never collide. */
 const ID_BYTES = 6

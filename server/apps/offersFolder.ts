@@ -12,8 +12,8 @@ import {
   writeAtomically
 } from '#platform/server/atomicFile'
 import { removeWithRetry } from '#platform/server/lockedFiles'
-import { readStoredFile } from '../node/dataFile'
-import { HostedApp } from './appsFile'
+import { readStoredFile } from '../node/dataFile.ts'
+import { HostedApp } from './appsFile.ts'
 
 const OFFERS_FOLDER = 'offers'
 /** Increment this when a file's contents change, and migrate the earlier ones. */

@@ -4,10 +4,10 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { AppCommand } from '#shared/apps/appSchemas'
 import { RULES_VERSION } from '#core/state/version'
-import { printedErrors } from '../testing/fullDisk'
-import { scratchFolder } from '../testing/released'
-import { ClassAppCommands } from './classApps'
-import { HostedApps } from './hostedApps'
+import { printedErrors } from '../testing/fullDisk.ts'
+import { scratchFolder } from '../testing/released.ts'
+import { ClassAppCommands } from './classApps.ts'
+import { HostedApps } from './hostedApps.ts'
 
 const ROOM = { networkId: '00', room: { rules: RULES_VERSION } }
 const ADA = { publicKey: 'ad'.repeat(32), name: 'Ada Lovelace' }

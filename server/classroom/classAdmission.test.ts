@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { signerAt } from '#core/testing/network'
 import { MAX_STUDENTS, NODE_START_MS } from '#classHost/roster'
-import { fakeSlices } from '../testing/fakeNode'
-import { HostedClass, keyOf } from '../testing/hostedClass'
+import { fakeSlices } from '../testing/fakeNode.ts'
+import { HostedClass, keyOf } from '../testing/hostedClass.ts'
 
 let room, node, poll, post, teach
 let signatures = 0

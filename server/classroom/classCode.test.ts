@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { CODE_ALPHABET, CODE_LENGTH, formatCode } from '#shared/classroom/classCode'
 import { MAX_WRONG_CODES } from '#classHost/invitation'
-import { HostedClass, keyOf } from '../testing/hostedClass'
+import { HostedClass, keyOf } from '../testing/hostedClass.ts'
 
 const YEAR_SECONDS = 365 * 24 * 3600
 /** It has a vowel, so no class draws it. */

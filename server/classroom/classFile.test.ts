@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { NO_PAST } from '#classHost/runtime/classRecord'
-import { ClassFile } from './classFile'
+import { ClassFile } from './classFile.ts'
 
 const savedClass = taughtAt => ({
   startedAt: 0,

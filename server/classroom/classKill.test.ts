@@ -8,9 +8,9 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { findFreePort } from '#platform/server/freePort'
-import { scratchFolder } from '../testing/released'
-import { classAt } from '../testing/servedClass'
-import { readTeacherSecret } from './teacherSecret'
+import { scratchFolder } from '../testing/released.ts'
+import { classAt } from '../testing/servedClass.ts'
+import { readTeacherSecret } from './teacherSecret.ts'
 
 const STUDENTS = 300
 const AUTHORS = 20

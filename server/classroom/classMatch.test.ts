@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, it, vi } from 'vitest'
-import { serveClass, textOfFolder } from '../testing/servedClass'
+import { serveClass, textOfFolder } from '../testing/servedClass.ts'
 
 const WEEK_MS = 7 * 24 * 3_600_000
 

@@ -8,7 +8,7 @@ import { classMessageHash } from '#core/classroom/classSigning'
 import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'
 import { parseClassRecord } from '#classHost/runtime/classRecord'
-import { HostedClass } from '../testing/hostedClass'
+import { HostedClass } from '../testing/hostedClass.ts'
 
 const student = signerAt(5)
 const KEY = toHex(student.publicKey)

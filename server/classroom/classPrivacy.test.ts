@@ -2,7 +2,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { CREDENTIAL_HEADER } from '#shared/apps/apps'
 import { MAX_LISTED_STUDENTS } from '#core/classroom/hall'
-import { serveClass, textOfFolder } from '../testing/servedClass'
+import { serveClass, textOfFolder } from '../testing/servedClass.ts'
 
 let room, ada, ben
 const namesIn = (reply: unknown) => [...new Set(JSON.stringify(reply).match(/Quill|Ostrow/g))].sort()

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { MAX_OPTION_LENGTH, MAX_PREPARED_QUESTIONS } from '#shared/classroom/classQuestions'
 import type { OwnQuestion } from '#shared/classroom/classroom'
-import { fakeStatus } from '../testing/fakeNode'
-import { HostedClass, keyOf } from '../testing/hostedClass'
+import { fakeStatus } from '../testing/fakeNode.ts'
+import { HostedClass, keyOf } from '../testing/hostedClass.ts'
 
 const QUORUM: OwnQuestion = { text: 'How many?', options: ['Five', 'Four'], correct: 0 }
 const POLL: OwnQuestion = { text: 'Tea?', options: ['Yes', 'No'], correct: null }

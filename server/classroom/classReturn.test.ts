@@ -4,8 +4,8 @@ import type { AgentView } from '#shared/views/agents'
 import type { PeerView } from '#shared/views/network'
 import { signerAt } from '#core/testing/network'
 import { ASLEEP_AFTER_MS, MAX_KEYS_PER_PLACE, MAX_STUDENTS, Roster } from '#classHost/roster'
-import { fakeSlices, fakeStatus } from '../testing/fakeNode'
-import { HostedClass, keyOf } from '../testing/hostedClass'
+import { fakeSlices, fakeStatus } from '../testing/fakeNode.ts'
+import { HostedClass, keyOf } from '../testing/hostedClass.ts'
 
 const [ANNA, BEN, NEW, NEWER] = [2, 3, 4, 5]
 let room, node, greet, poll, post, send, teach, tokens

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { HostedClass } from '../testing/hostedClass'
+import { HostedClass } from '../testing/hostedClass.ts'
 
 const MINUTE_MS = 60_000
 const POLL_MS = 10_000

@@ -8,8 +8,8 @@ import { TeacherMessage } from '#shared/classroom/classRequests'
 import { classMessageHash } from '#core/classroom/classSigning'
 import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'
-import { ENDPOINTS } from '../http/endpoints'
-import { serveClass } from '../testing/servedClass'
+import { ENDPOINTS } from '../http/endpoints.ts'
+import { serveClass } from '../testing/servedClass.ts'
 
 const GUESS = 'b'.repeat(22)
 const ADA = toHex(signerAt(5).publicKey)

@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { MAX_FORMER_KEYS } from '#classHost/formerKeys'
 import { ASLEEP_AFTER_MS } from '#classHost/roster'
-import { HostedClass, keyOf } from '../testing/hostedClass'
+import { HostedClass, keyOf } from '../testing/hostedClass.ts'
 
 const WEEK_MS = 7 * 24 * 3_600_000
 const [ADA, BEN, NEW, NEWER] = [2, 3, 4, 5]

@@ -1,7 +1,7 @@
 /** A class replies to a change only once it is stored. classKill.test.ts shows the same with a real process and disk. */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { beforeEach, expect, it } from 'vitest'
-import { HostedClass, keyOf } from '../testing/hostedClass'
+import { HostedClass, keyOf } from '../testing/hostedClass.ts'
 
 const [ADA, BEN, NEW] = [2, 3, 4]
 let room, question

@@ -5,8 +5,8 @@ import { MAX_MESSAGE_LENGTH, parseClassMessage } from '#shared/classroom/classCa
 import type { ClassQuery } from '#shared/classroom/classCall'
 import type { ClassCall, ClassReply } from '#shared/classroom/classroom'
 import { errorReply, malformed } from '#classHost/runtime/classMessages'
-import { CLASS_PATH } from '../http/endpoints'
-import { readRequestBody } from '../http/requestBody'
+import { CLASS_PATH } from '../http/endpoints.ts'
+import { readRequestBody } from '../http/requestBody.ts'
 
 const BODY_TOO_LARGE = errorReply(
   413,

@@ -2,8 +2,8 @@ import { mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { StartError } from '../cli/startError'
-import { isSameSecret, loadOrCreateTeacherSecret, readTeacherSecret } from './teacherSecret'
+import { StartError } from '../cli/startError.ts'
+import { isSameSecret, loadOrCreateTeacherSecret, readTeacherSecret } from './teacherSecret.ts'
 
 describe('loadOrCreateTeacherSecret', () => {
   let folder = ''

@@ -8,7 +8,7 @@ import { expect, it } from 'vitest'
 import { toCsv } from '#shared/text/csv'
 import { ASLEEP_AFTER_MS } from '#classHost/roster'
 import { termTable } from '#app/class/teacher/termTable'
-import { HostedClass, keyOf } from '../testing/hostedClass'
+import { HostedClass, keyOf } from '../testing/hostedClass.ts'
 
 const WEEK_MS = 7 * 24 * 3_600_000
 const [STUDENTS, LESSONS, QUESTIONS] = [30, 10, 3]

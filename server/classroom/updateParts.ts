@@ -1,6 +1,6 @@
 import type { ClassUpdate } from '#shared/classroom/classroom'
-import { bodyPart } from '../http/compression'
-import type { BodyPart } from '../http/compression'
+import { bodyPart } from '../http/compression.ts'
+import type { BodyPart } from '../http/compression.ts'
 
 const membersOf = (value: object): string => JSON.stringify(value).slice(1, -1)
 

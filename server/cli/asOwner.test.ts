@@ -10,8 +10,8 @@ import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { findFreePort } from '#platform/server/freePort'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { rootProblem } from '#scripts/test/requirements.mjs'
-import { EVENTUALLY } from '../testing/fullDisk'
-import { scratchFolder } from '../testing/released'
+import { EVENTUALLY } from '../testing/fullDisk.ts'
+import { scratchFolder } from '../testing/released.ts'
 
 vi.setConfig({ testTimeout: scaledTimeout(240_000) })
 

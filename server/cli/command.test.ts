@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import { findFreePort } from '#platform/server/freePort'
-import { startNode } from '../library/library'
+import { startNode } from '../library/library.ts'
 import { askToStop } from './process/stopSignals.mjs'
 
 const COMMAND = [process.execPath, '--import', 'tsx', fileURLToPath(new URL('command.ts', import.meta.url))]

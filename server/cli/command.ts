@@ -5,13 +5,13 @@
  */
 import { surviveClosedPipe } from '#platform/server/output'
 import { suggestion, withoutPassword } from '#platform/server/argumentErrors'
-import { reportConsumedFlag } from './options/flags'
-import { StartError } from './startError'
-import { exitOnStartError, run } from './run'
-import { endWithParent, runUntilShutdown } from './process/shutdown'
-import { DIST } from '../server'
-import { runtimeObstacle } from '../library/otherRuntimes'
-import { userFolder } from './userFolder'
+import { reportConsumedFlag } from './options/flags.ts'
+import { StartError } from './startError.ts'
+import { exitOnStartError, run } from './run.ts'
+import { endWithParent, runUntilShutdown } from './process/shutdown.ts'
+import { DIST } from '../server.ts'
+import { runtimeObstacle } from '../library/otherRuntimes.ts'
+import { userFolder } from './userFolder.ts'
 
 const COMMANDS_HELP = `Quorumble: consensus you can poke.
 
@@ -29,48 +29,48 @@ const COMMANDS_HELP = `Quorumble: consensus you can poke.
 const [command = '', ...commandArgs] = process.argv.slice(2)
 
 async function page(): Promise<void> {
-  const { PAGE_HELP, readPageOptions } = await import('./pageCommand')
+  const { PAGE_HELP, readPageOptions } = await import('./pageCommand.ts')
   const options = readPageOptions(commandArgs)
   if (options === null) return console.log(PAGE_HELP)
-  console.log(await (await import('./copyPage')).copyPage(DIST, options.folder, options.room))
+  console.log(await (await import('./copyPage.ts')).copyPage(DIST, options.folder, options.room))
 }
 
 async function agent(): Promise<void> {
-  const { AGENT_HELP, readAgentOptions, runAgent } = await import('./agent/agentCommand')
+  const { AGENT_HELP, readAgentOptions, runAgent } = await import('./agent/agentCommand.ts')
   const options = await readAgentOptions(commandArgs, process.env, userFolder())
   if (options === null) return console.log(AGENT_HELP)
   await runUntilShutdown(() => runAgent(options))
 }
 
 async function tryAgents(): Promise<void> {
-  const { TRY_HELP, readTryOptions } = await import('./agent/tryOptions')
+  const { TRY_HELP, readTryOptions } = await import('./agent/tryOptions.ts')
   const options = readTryOptions(commandArgs)
   if (options === null) return console.log(TRY_HELP)
   endWithParent()
-  const { runTry } = await import('./agent/tryCommand')
+  const { runTry } = await import('./agent/tryCommand.ts')
   if (!(await runTry(options))) process.exitCode = 1
 }
 
 async function check(): Promise<void> {
   endWithParent()
-  process.exitCode = await (await import('./check/checkCommand')).runCheckCommand(commandArgs)
+  process.exitCode = await (await import('./check/checkCommand.ts')).runCheckCommand(commandArgs)
 }
 
 async function verify(): Promise<void> {
-  const { output, exitCode } = await (await import('./verifyCommand')).verifyProofFile(commandArgs)
+  const { output, exitCode } = await (await import('./verifyCommand.ts')).verifyProofFile(commandArgs)
   console.log(output)
   process.exitCode = exitCode
 }
 
 async function miner(): Promise<void> {
-  const { MINE_HELP, readMineOptions } = await import('./mine/mineCommand')
+  const { MINE_HELP, readMineOptions } = await import('./mine/mineCommand.ts')
   const options = readMineOptions(commandArgs)
   if (options === null) return console.log(MINE_HELP)
-  await runUntilShutdown(async () => (await import('./mine/miner')).mine(options))
+  await runUntilShutdown(async () => (await import('./mine/miner.ts')).mine(options))
 }
 
 async function testnet(): Promise<void> {
-  await (await import('../testnet/command')).runTestnetCommand(commandArgs)
+  await (await import('../testnet/command.ts')).runTestnetCommand(commandArgs)
 }
 
 async function simulator(): Promise<void> {
@@ -87,7 +87,7 @@ async function server(): Promise<void> {
       `Unknown command "${withoutPassword(command)}".${suggestion(command, [...COMMANDS.keys(), '--help', '--version'])} Run "quorumble --help" for the list of commands.`
     )
   if (command === '--help' || command === '-h') console.log(COMMANDS_HELP)
-  await run(async (store, options) => (await import('../node/openNode')).openNode(store, options), userFolder())
+  await run(async (store, options) => (await import('../node/openNode.ts')).openNode(store, options), userFolder())
 }
 
 const COMMANDS = new Map(

@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { copyPage } from './copyPage'
+import { copyPage } from './copyPage.ts'
 
 let root = ''
 const page = (): string => join(root, '.hidden', 'dist')

@@ -1,9 +1,9 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { LogBuffer } from '#node/views/logBuffer'
-import { readAgentOptions } from './agent/agentCommand'
-import { readMineOptions } from './mine/mineCommand'
-import { printEvents, printLog } from './nodeLog'
-import { readOptions } from './options/options'
+import { readAgentOptions } from './agent/agentCommand.ts'
+import { readMineOptions } from './mine/mineCommand.ts'
+import { printEvents, printLog } from './nodeLog.ts'
+import { readOptions } from './options/options.ts'
 
 function capture() {
   const printed = { out: [] as string[], err: [] as string[] }

@@ -1,8 +1,8 @@
 /** The `--log` flag, which prints a node's log to standard error. */
 import type { LogBuffer, LogLine } from '#node/views/logBuffer'
 import { printError, printLine } from '#platform/server/output'
-import type { Flag } from './options/flags'
-import { readChoice } from './options/optionValues'
+import type { Flag } from './options/flags.ts'
+import { readChoice } from './options/optionValues.ts'
 
 /** Each level includes the lines of those before it. */
 export const LOG_LEVELS = ['off', 'error', 'warn', 'info'] as const

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readPageOptions } from './pageCommand'
+import { readPageOptions } from './pageCommand.ts'
 
 it('reads a folder, an optional room and a request for help', () => {
   expect(readPageOptions(['site'])).toEqual({ folder: 'site', room: null })

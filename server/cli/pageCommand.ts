@@ -1,10 +1,10 @@
 /** The options of `quorumble page`. */
 import { serverFolder } from '#shared/serverUrl'
 import { expandHome } from '#platform/server/homePath'
-import { parseServerAddress } from '../node/roomDiscovery'
-import { formatFlags, HELP_FLAG, readFlags } from './options/flags'
-import type { FlagTable } from './options/flags'
-import { StartError } from './startError'
+import { parseServerAddress } from '../node/roomDiscovery.ts'
+import { formatFlags, HELP_FLAG, readFlags } from './options/flags.ts'
+import type { FlagTable } from './options/flags.ts'
+import { StartError } from './startError.ts'
 
 const PAGE_FLAGS = {
   room: {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { fakeStatus } from '../testing/fakeNode'
-import { PauseReporter } from './pauseReporter'
+import { fakeStatus } from '../testing/fakeNode.ts'
+import { PauseReporter } from './pauseReporter.ts'
 
 const AUTHORITY = { publicKey: 'bb', name: 'Lighthouse', mine: true }
 const running = { ...fakeStatus, room: { ...fakeStatus.room, authority: AUTHORITY, leakAfter: null } }

@@ -1,8 +1,8 @@
 /** Reports to the operator when the room pauses or resumes. */
 import type { Status } from '#shared/views/status'
 import { NEWER_RULES } from '#node/views/upgradeRequest'
-import { awaitedIn, pauseAdvice } from './pauseAdvice'
-import type { Awaited } from './pauseAdvice'
+import { awaitedIn, pauseAdvice } from './pauseAdvice.ts'
+import type { Awaited } from './pauseAdvice.ts'
 
 export class PauseReporter {
   /** The pause that was last reported, until the room resumes. */

@@ -9,8 +9,8 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import type { Status } from '#shared/views/status'
 import { findFreePort } from '#platform/server/freePort'
-import { findRoom } from '../node/roomDiscovery'
-import { scratchFolder } from '../testing/released'
+import { findRoom } from '../node/roomDiscovery.ts'
+import { scratchFolder } from '../testing/released.ts'
 
 const COMMAND = fileURLToPath(new URL('command.ts', import.meta.url))
 const TEST = { timeout: scaledTimeout(240_000) }

@@ -2,20 +2,20 @@
  * Runs the server as a process: parses the options, prints the banner, and handles signals and exit
  * codes.
  */
-import { actAsOwner } from './asOwner'
-import { warnOfIgnoredVariables } from './options/ignoredVariables'
-import { readOptions } from './options/options'
-import { DEFAULT_DATA_DIRECTORY, HELP, SERVER_FLAGS } from './options/serverFlags'
-import { readVariable } from './options/variables'
-import { onShutdown, runUntilShutdown } from './process/shutdown'
-import { StartError } from './startError'
-import { iceServerNotice } from '../http/iceServers'
-import { startServer } from '../server'
-import type { OpenNode } from '../server'
-import { printTeacherUrl } from './teacherUrl'
-import { addressChange, banner } from './terminal'
-import type { Terminal } from './terminal'
-import { version } from '../version'
+import { actAsOwner } from './asOwner.ts'
+import { warnOfIgnoredVariables } from './options/ignoredVariables.ts'
+import { readOptions } from './options/options.ts'
+import { DEFAULT_DATA_DIRECTORY, HELP, SERVER_FLAGS } from './options/serverFlags.ts'
+import { readVariable } from './options/variables.ts'
+import { onShutdown, runUntilShutdown } from './process/shutdown.ts'
+import { StartError } from './startError.ts'
+import { iceServerNotice } from '../http/iceServers.ts'
+import { startServer } from '../server.ts'
+import type { OpenNode } from '../server.ts'
+import { printTeacherUrl } from './teacherUrl.ts'
+import { addressChange, banner } from './terminal.ts'
+import type { Terminal } from './terminal.ts'
+import { version } from '../version.ts'
 import { printError, printLine } from '#platform/server/output'
 
 /**
@@ -35,9 +35,9 @@ export async function run(openNode: OpenNode, dataDirectory: string | null = DEF
     if (options.replay !== null || options.transfer !== null)
       onShutdown(() => Promise.reject(new StartError('The command was stopped before it had finished.')))
     if (options.replay !== null)
-      return printLine(await (await import('./replay')).replayRecording(options, options.replay))
+      return printLine(await (await import('./replay.ts')).replayRecording(options, options.replay))
     if (options.transfer !== null)
-      return printLine(await (await import('./backup/exportImport')).exportOrImport(options))
+      return printLine(await (await import('./backup/exportImport.ts')).exportOrImport(options))
     const server = await runUntilShutdown(() => startServer(options, openNode))
     const terminal = (): Terminal => ({
       isTTY: process.stdout.isTTY,

@@ -1,7 +1,7 @@
 /** Implements `--teacher-url`, which prints the teacher's address without starting a server. */
-import { AdvertisedAddress } from '../address/advertisedAddress'
-import type { AddressOptions } from '../address/advertisedAddress'
-import { readTeacherSecret, teacherUrl } from '../classroom/teacherSecret'
+import { AdvertisedAddress } from '../address/advertisedAddress.ts'
+import type { AddressOptions } from '../address/advertisedAddress.ts'
+import { readTeacherSecret, teacherUrl } from '../classroom/teacherSecret.ts'
 
 /** Prints the address alone on stdout, so that a script can use it. */
 export async function printTeacherUrl(options: AddressOptions): Promise<void> {

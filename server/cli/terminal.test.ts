@@ -1,7 +1,7 @@
 import { encodeQR } from 'qr'
 import { describe, expect, it } from 'vitest'
-import type { Advertised } from '../address/advertisedAddress'
-import { addressChange, banner, qrCode } from './terminal'
+import type { Advertised } from '../address/advertisedAddress.ts'
+import { addressChange, banner, qrCode } from './terminal.ts'
 
 const URL = 'http://192.168.1.20:8080/'
 const wide = { isTTY: true, columns: 120, forceQr: false }

@@ -1,8 +1,8 @@
 /** Formats the start-up banner, changes of address and their QR codes for the terminal. */
 import { encodeQR } from 'qr'
-import type { Advertised, AdvertisedAddress } from '../address/advertisedAddress'
-import { refusedPortWarnings } from '../address/refusedPort'
-import { teacherUrl } from '../classroom/teacherSecret'
+import type { Advertised, AdvertisedAddress } from '../address/advertisedAddress.ts'
+import { refusedPortWarnings } from '../address/refusedPort.ts'
+import { teacherUrl } from '../classroom/teacherSecret.ts'
 
 /**
  * The width of the blank border around the QR code, in modules (squares). The standard requires

@@ -4,7 +4,7 @@
  */
 import { readFile, stat } from 'node:fs/promises'
 import { plainTextOf } from '#shared/text/fileText'
-import { StartError } from './startError'
+import { StartError } from './startError.ts'
 
 /** The default limit on a file's size. Configurations, scripts and keys are far smaller. */
 const SIZE_LIMIT = { mebibytes: 1, of: 'a configuration, script or key' }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { stateFolder, userFolder } from './userFolder'
+import { stateFolder, userFolder } from './userFolder.ts'
 
 describe('userFolder', () => {
   it.each([

@@ -4,7 +4,7 @@
  */
 import { posix, win32 } from 'node:path'
 import { homeDirectory } from '#platform/server/homePath'
-import { StartError } from './startError'
+import { StartError } from './startError.ts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 

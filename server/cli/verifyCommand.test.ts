@@ -18,7 +18,7 @@ import { flipBits } from '#core/testing/alteredProof'
 import { forgeProof } from '#core/testing/forgedProof'
 import { addBlock, certificateFor, compose, createNetwork, makeBlock } from '#core/testing/network'
 import { TX_LEAVE, TX_POST } from '#core/transactions/dispatcher'
-import { verifyProofFile } from './verifyCommand'
+import { verifyProofFile } from './verifyCommand.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'quorumble-verify-'))
 afterAll(() => rmSync(folder, { recursive: true }))

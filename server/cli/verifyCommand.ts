@@ -5,10 +5,10 @@ import { cleanPastedHex } from '#core/encoding/pastedText'
 import { printable } from '#core/text/printable'
 import { expandHome } from '#platform/server/homePath'
 import { ProofChecker } from '#tab/proofChecker'
-import { formatFlags, HELP_FLAG, readFlags } from './options/flags'
-import type { FlagTable } from './options/flags'
-import { StartError } from './startError'
-import { readTextFile } from './textFile'
+import { formatFlags, HELP_FLAG, readFlags } from './options/flags.ts'
+import type { FlagTable } from './options/flags.ts'
+import { StartError } from './startError.ts'
+import { readTextFile } from './textFile.ts'
 
 const VERIFY_FLAGS = {
   network: { value: '<id>', help: 'fail unless the proof leads back to the genesis of this network' },

@@ -6,12 +6,12 @@ import { createInterface } from 'node:readline'
 import { json, text } from 'node:stream/consumers'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { FakeNode, fakeBlock } from '../testing/fakeNode'
-import { KEEP_ALIVE_MS, MAX_BLOCK_STREAMS } from './eventStreams'
-import { FrontServer } from './frontServer'
-import { createHttpApi } from './httpApi'
-import { createMetrics } from './metrics'
-import { RelayGate } from './relayGate'
+import { FakeNode, fakeBlock } from '../testing/fakeNode.ts'
+import { KEEP_ALIVE_MS, MAX_BLOCK_STREAMS } from './eventStreams.ts'
+import { FrontServer } from './frontServer.ts'
+import { createHttpApi } from './httpApi.ts'
+import { createMetrics } from './metrics.ts'
+import { RelayGate } from './relayGate.ts'
 
 const ROOM = 'a'.repeat(16)
 let node: FakeNode

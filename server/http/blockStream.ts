@@ -1,11 +1,11 @@
 /** Streams the final blocks as server-sent events, each once and in order. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { ApiFailure } from '#shared/apiResult'
-import { finalBlocks } from '../node/finalBlocks'
-import type { ServerNode } from '../node/serverNode'
-import type { ApiError } from './apiTypes'
-import { CORS_HEADERS } from './cors'
-import type { EventStreams } from './eventStreams'
+import { finalBlocks } from '../node/finalBlocks.ts'
+import type { ServerNode } from '../node/serverNode.ts'
+import type { ApiError } from './apiTypes.ts'
+import { CORS_HEADERS } from './cors.ts'
+import type { EventStreams } from './eventStreams.ts'
 
 /** An event id holds this many hex digits of the network id, which tell two rooms apart. */
 export const ROOM_DIGITS = 16

@@ -5,8 +5,8 @@ import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'
 import { checkProof } from '#core/proofs/checkProofFile'
 import { parseProofFile } from '#core/proofs/proofFile'
-import { signTransaction, startNode } from '../library/library'
-import { advance, testnet, TESTNET_TEST, testnetWithoutChannels } from '../testing/testnet'
+import { signTransaction, startNode } from '../library/library.ts'
+import { advance, testnet, TESTNET_TEST, testnetWithoutChannels } from '../testing/testnet.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: null })
 

@@ -4,7 +4,7 @@
  */
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
 import { isIP } from 'node:net'
-import type { ApiError } from './apiTypes'
+import type { ApiError } from './apiTypes.ts'
 
 /** Also accepts underscores, which Windows allows in the name of a computer. */
 const HOST_HEADER = /^(?:\[([\da-f:.]{2,45})\]|([\w.-]{1,254}))(?::\d+)?$/i

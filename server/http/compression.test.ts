@@ -2,10 +2,10 @@ import { gunzipSync } from 'node:zlib'
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { ClassBoard, ClassUpdate } from '#shared/classroom/classroom'
-import { updateParts } from '../classroom/updateParts'
-import { RELEASE_A177DE3B } from '../testing/released'
-import { bodyPart, gzipOf } from './compression'
-import type { BodyPart } from './compression'
+import { updateParts } from '../classroom/updateParts.ts'
+import { RELEASE_A177DE3B } from '../testing/released.ts'
+import { bodyPart, gzipOf } from './compression.ts'
+import type { BodyPart } from './compression.ts'
 
 const gunzip = (parts: BodyPart[]): string => gunzipSync(Buffer.concat(gzipOf(parts))).toString()
 

@@ -1,6 +1,6 @@
 /** Opens the API to pages of any origin. It exposes only data that is public on the network. */
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
-import { CLASS_PATH, POST_PATHS } from './endpoints'
+import { CLASS_PATH, POST_PATHS } from './endpoints.ts'
 
 /** How long a browser may reuse a preflight response. Chromium allows at most two hours. */
 const PREFLIGHT_MAX_AGE_S = 7200

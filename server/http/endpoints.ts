@@ -5,8 +5,8 @@
 import { CREDENTIAL_HEADER } from '#shared/apps/apps'
 import { MAX_ALLIANCES, MAX_MEMES } from '#core/limits'
 import { MAX_REMEMBERED_DROPS } from '#node/runtime/lookups/transactionTracker'
-import type { ApiResponses } from './apiTypes'
-import { KEEP_ALIVE_MS, MAX_BLOCK_STREAMS, MAX_STATUS_STREAMS } from './eventStreams'
+import type { ApiResponses } from './apiTypes.ts'
+import { KEEP_ALIVE_MS, MAX_BLOCK_STREAMS, MAX_STATUS_STREAMS } from './eventStreams.ts'
 
 export interface Parameter {
   name: string

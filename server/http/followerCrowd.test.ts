@@ -6,9 +6,9 @@ import type { NetworkHandlers } from '#node/ports'
 import { MAX_FOLLOWER_REQUESTS } from '#platform/libp2p/limits'
 import { createTabNetwork } from '#platform/libp2p/tabNode'
 import { createRelayNetwork } from '#platform/server/relayNode'
-import { FrontServer } from './frontServer'
-import { RelayGate } from './relayGate'
-import { relayMultiaddr } from './requestAddress'
+import { FrontServer } from './frontServer.ts'
+import { RelayGate } from './relayGate.ts'
+import { relayMultiaddr } from './requestAddress.ts'
 
 const FOLLOWERS = 200
 const networkId = 'crowd'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { parseIceServers } from '#shared/iceServers'
-import { iceServerNotice, issueIceServers } from './iceServers'
+import { iceServerNotice, issueIceServers } from './iceServers.ts'
 
 const SETTINGS = [
   { url: 'stun:a' },

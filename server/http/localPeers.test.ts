@@ -3,12 +3,12 @@ import { join } from 'node:path'
 import { readFileSync } from 'node:fs'
 import { expect, it, onTestFinished } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { isLocalClient } from './requestAddress'
-import { openNode } from '../node/openNode'
-import { readOptions } from '../cli/options/options'
-import { openPeer } from '../node/peer'
-import { startServer } from '../server'
-import { scratchFolder } from '../testing/released'
+import { isLocalClient } from './requestAddress.ts'
+import { openNode } from '../node/openNode.ts'
+import { readOptions } from '../cli/options/options.ts'
+import { openPeer } from '../node/peer.ts'
+import { startServer } from '../server.ts'
+import { scratchFolder } from '../testing/released.ts'
 
 const OWN_ADDRESS = Object.values(networkInterfaces()).flat().at(-1).address
 

@@ -3,9 +3,9 @@ import { setImmediate } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import { findPromtool } from '#scripts/test/promtool.mjs'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { FakeNode } from '../testing/fakeNode'
-import { createMetrics } from './metrics'
-import type { ServerNode } from '../node/serverNode'
+import { FakeNode } from '../testing/fakeNode.ts'
+import { createMetrics } from './metrics.ts'
+import type { ServerNode } from '../node/serverNode.ts'
 
 it('reads each part of the node’s state only once per metrics scrape, and reads it afresh for the next scrape', async () => {
   const calls = { status: 0, slices: 0, mining: 0 }

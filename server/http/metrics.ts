@@ -3,9 +3,9 @@
  * scrape.
  */
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client'
-import type { ServerNode } from '../node/serverNode'
-import { treasuryOutlook } from '../notices/treasuryOutlook'
-import type { RelayTraffic } from './relayGate'
+import type { ServerNode } from '../node/serverNode.ts'
+import { treasuryOutlook } from '../notices/treasuryOutlook.ts'
+import type { RelayTraffic } from './relayGate.ts'
 
 /**
  * The maximum number of distinct values per metric label. Normally there are only a few, so this

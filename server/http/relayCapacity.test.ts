@@ -14,9 +14,9 @@ import { MAX_TABS_PER_RELAY } from '#platform/libp2p/limits'
 import { directoryProtocol } from '#platform/libp2p/protocols'
 import { createTabNetwork } from '#platform/libp2p/tabNode'
 import { createRelayNetwork } from '#platform/server/relayNode'
-import { FrontServer } from './frontServer'
-import { RelayGate } from './relayGate'
-import { relayMultiaddr } from './requestAddress'
+import { FrontServer } from './frontServer.ts'
+import { RelayGate } from './relayGate.ts'
+import { relayMultiaddr } from './requestAddress.ts'
 
 const NETWORK_ID = 'capacity'
 const eventually = () => ({ timeout: scaledTimeout(30_000), interval: 100 })

@@ -4,8 +4,8 @@ import { connect } from 'node:net'
 import type { AddressInfo, Server, Socket } from 'node:net'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { RELAY_LIMITS, RelayGate } from './relayGate'
-import type { AcceptWebSocket, RelayLimits } from './relayGate'
+import { RELAY_LIMITS, RelayGate } from './relayGate.ts'
+import type { AcceptWebSocket, RelayLimits } from './relayGate.ts'
 
 const cleanups: (() => void)[] = []
 afterEach(() => cleanups.splice(0).forEach(close => close()))

@@ -8,9 +8,9 @@ import type { Duplex } from 'node:stream'
 import { MAX_RELAY_CONNECTIONS } from '#platform/libp2p/limits'
 import type { WebSocketUpgrade } from '#platform/server/sharedPort'
 import { socketBudget } from '#platform/server/socketBudget'
-import { ownPath } from './mountPath'
-import { isLocalClient } from './requestAddress'
-import { throttledSocket } from './throttledSocket'
+import { ownPath } from './mountPath.ts'
+import { isLocalClient } from './requestAddress.ts'
+import { throttledSocket } from './throttledSocket.ts'
 
 export type AcceptWebSocket = (upgrade: WebSocketUpgrade) => void
 

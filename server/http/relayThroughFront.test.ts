@@ -10,9 +10,9 @@ import type { Network, NetworkHandlers } from '#node/ports'
 import { findFreePort } from '#platform/server/freePort'
 import { createRelayNetwork } from '#platform/server/relayNode'
 import { createTabNetwork } from '#platform/libp2p/tabNode'
-import { relayMultiaddr } from './requestAddress'
-import { FrontServer } from './frontServer'
-import { RelayGate } from './relayGate'
+import { relayMultiaddr } from './requestAddress.ts'
+import { FrontServer } from './frontServer.ts'
+import { RelayGate } from './relayGate.ts'
 
 const NETWORK_ID = 'through-the-front'
 /** Allows two libp2p nodes to finish their handshakes on two busy cores. */

@@ -2,11 +2,11 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import { finished } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import type { ApiError } from './apiTypes'
-import { accepts, bodyPart, gzipOf, MIN_COMPRESSED_BYTES } from './compression'
-import type { BodyPart } from './compression'
-import { EMBED_PATH } from './framing'
-import type { StaticFile } from './staticFiles'
+import type { ApiError } from './apiTypes.ts'
+import { accepts, bodyPart, gzipOf, MIN_COMPRESSED_BYTES } from './compression.ts'
+import type { BodyPart } from './compression.ts'
+import { EMBED_PATH } from './framing.ts'
+import type { StaticFile } from './staticFiles.ts'
 
 /**
  * The cache lifetime of files that never change. One year is the longest lifetime that caches

@@ -10,7 +10,7 @@ import { brotliCompress, constants, gzip } from 'node:zlib'
 import { APP_FRAME_FILE, APP_POLICY, APP_SANDBOX } from '#shared/apps/appSandbox'
 import { declareClass, declareServer, OWN_SERVER } from '#shared/serverUrl'
 import { isHiddenFile } from '#platform/server/systemFiles'
-import { MIN_COMPRESSED_BYTES } from './compression'
+import { MIN_COMPRESSED_BYTES } from './compression.ts'
 
 /**
  * The maximum number of files to load. The page has a few dozen, so a folder with more than this is

@@ -2,8 +2,8 @@
 import type { ServerResponse } from 'node:http'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ApiFailure } from '#shared/apiResult'
-import { CORS_HEADERS } from './cors'
-import type { EventStreams } from './eventStreams'
+import { CORS_HEADERS } from './cors.ts'
+import type { EventStreams } from './eventStreams.ts'
 
 /** How often a stream reads its status. */
 const POLL_INTERVAL_MS = 1000

@@ -6,12 +6,12 @@ import { expect, it, onTestFinished } from 'vitest'
 import type { TransactionIntent } from '#shared/chain/intents'
 import { ENDORSEMENT_BLOCKS } from '#core/limits'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { readOptions } from '../cli/options/options'
-import { POLL, serve } from '../testing/inProcessServer'
-import type { InProcessServer } from '../testing/inProcessServer'
-import { scratchFolder } from '../testing/released'
-import { startNode } from './library'
-import type { RunningLightNode, RunningNode } from './library'
+import { readOptions } from '../cli/options/options.ts'
+import { POLL, serve } from '../testing/inProcessServer.ts'
+import type { InProcessServer } from '../testing/inProcessServer.ts'
+import { scratchFolder } from '../testing/released.ts'
+import { startNode } from './library.ts'
+import type { RunningLightNode, RunningNode } from './library.ts'
 
 /** One of four proposers wins 25 % of the blocks without backing, and 62.5 % with four lenders. */
 const CLEAR_LEAD = 0.4

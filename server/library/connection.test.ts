@@ -9,11 +9,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { readAgentOptions, runAgent } from '../cli/agent/agentCommand'
-import { advance, testnet, TESTNET_TEST } from '../testing/testnet'
-import { unreliableProxy } from '../testing/unreliableProxy'
-import { startNode } from './library'
-import type { ConnectionView, NodeOptions, Payment, RunningLightNode, RunningNode } from './library'
+import { readAgentOptions, runAgent } from '../cli/agent/agentCommand.ts'
+import { advance, testnet, TESTNET_TEST } from '../testing/testnet.ts'
+import { unreliableProxy } from '../testing/unreliableProxy.ts'
+import { startNode } from './library.ts'
+import type { ConnectionView, NodeOptions, Payment, RunningLightNode, RunningNode } from './library.ts'
 
 const PATIENCE = { timeout: scaledTimeout(60_000) }
 const WAIT = { timeoutMs: PATIENCE.timeout }

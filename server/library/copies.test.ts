@@ -7,8 +7,8 @@ import { describe, expect, it } from 'vitest'
 import { solutionCode, starterCode } from '#app/course/exercises/exerciseCode'
 import { EXERCISES } from '#shared/workbench/exercises'
 import { applyEdits } from '#workbench/module'
-import { readBundledProtocols } from '../bundledProtocols'
-import { copyFinder } from './copies'
+import { readBundledProtocols } from '../bundledProtocols.ts'
+import { copyFinder } from './copies.ts'
 
 const FILES = readBundledProtocols()
 const EXPORTS = /^(?:model|nodes|goal|start|receive|timeout|invariant)$/

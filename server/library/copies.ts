@@ -2,8 +2,8 @@
 import { tokenizer, tokTypes } from 'acorn'
 import type { TokenType } from 'acorn'
 import type { Exercise } from '#shared/workbench/exercises'
-import { readBundledProtocols } from '../bundledProtocols'
-import { inCallOrder } from './callOrder'
+import { readBundledProtocols } from '../bundledProtocols.ts'
+import { inCallOrder } from './callOrder.ts'
 
 /** The tokens in a phrase, which is about a line of code. Shorter phrases occur in every protocol. */
 const PHRASE_TOKENS = 8

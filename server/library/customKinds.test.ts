@@ -3,8 +3,8 @@ import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { describe, expect, it } from 'vitest'
-import { advance, testnet, TESTNET_TEST } from '../testing/testnet'
-import { signTransaction } from './library'
+import { advance, testnet, TESTNET_TEST } from '../testing/testnet.ts'
+import { signTransaction } from './library.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 

@@ -6,9 +6,9 @@
  * sandbox. The sandbox's fake timers and jsdom then have no effect on it either.
  */
 import { runInThisContext } from 'node:vm'
-import type * as Library from './library'
-import { copyIntoSandbox } from './sandboxCopy'
-import './tracedFiles'
+import type * as Library from './library.ts'
+import { copyIntoSandbox } from './sandboxCopy.ts'
+import './tracedFiles.ts'
 
 // "This context" is Node's own, even when it is called from a sandbox.
 const outside = runInThisContext('({ process, Object })') as Pick<typeof globalThis, 'process' | 'Object'>

@@ -11,7 +11,7 @@ import type { Block } from '#core/schema'
 import type { JoinOptions } from '#library/joinOptions'
 import type { LightRuntime } from '#node/runtime/light/lightRuntime'
 import { idOf } from '#node/transactions/journal'
-import { askServers } from './serverHints'
+import { askServers } from './serverHints.ts'
 
 const UNREACHABLE: ApiFailure = {
   ok: false,

@@ -1,10 +1,10 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { Transaction } from '#core/schema'
-import { newKey, signTransaction, startNode } from './library'
+import { newKey, signTransaction, startNode } from './library.ts'
 
 const peer = vi.hoisted(() => ({ height: 0, listeners: new Set<(update) => void>() }))
 
-vi.mock('../node/peer', () => ({
+vi.mock('../node/peer.ts', () => ({
   openPeer: async () => ({
     node: {
       status: () => ({ finalHeight: peer.height }),

@@ -6,19 +6,19 @@ import type { ScriptMessage } from '#agent/script/message'
 import type { ApiResult } from '#shared/apiResult'
 import type { Status } from '#shared/views/status'
 import type { OutboxStore } from '#library/outbox/outboxStore'
-import type { Testnet, TestnetOptions } from '../testnet/types'
+import type { Testnet, TestnetOptions } from '../testnet/types.ts'
 import { checkNodeOptions } from '#library/nodeOptions'
 import { expandHome } from '#platform/server/homePath'
-import { startErrorOf } from '../cli/startError'
-import type { PeerOptions } from '../node/peer'
-import type { ReportedGrade as Grade } from './protocolGrade'
-import type { ProtocolOptions } from './protocolOptions'
+import { startErrorOf } from '../cli/startError.ts'
+import type { PeerOptions } from '../node/peer.ts'
+import type { ReportedGrade as Grade } from './protocolGrade.ts'
+import type { ProtocolOptions } from './protocolOptions.ts'
 import type { JoinOptions } from '#library/joinOptions'
 import type { RunningLightNode } from '#library/runningLightNode'
 import type { RunningNode } from '#library/runningNode'
-import type { Newcomer, Unsigned } from './signTransaction'
-import { runtimeObstacle } from './otherRuntimes'
-import { domObstacle, fakeTimersObstacle } from './testEnvironment'
+import type { Newcomer, Unsigned } from './signTransaction.ts'
+import { runtimeObstacle } from './otherRuntimes.ts'
+import { domObstacle, fakeTimersObstacle } from './testEnvironment.ts'
 
 export type {
   Grade,
@@ -71,7 +71,7 @@ export type {
   TestnetOptions,
   Transfer,
   WaitOptions
-} from '../testnet/types'
+} from '../testnet/types.ts'
 
 export interface NodeOptions {
   /**
@@ -127,7 +127,7 @@ export async function startNode(options: NodeOptions | LightNodeOptions): Promis
     runtimeObstacle('startNode') ?? fakeTimersObstacle() ?? domObstacle('startNode') ?? checkNodeOptions(options)
   if (obstacle !== null) throw startErrorOf(obstacle)
   const node = await (options.role === 'light' ? startLightNode(options) : startFullNode(options))
-  const { warnOfShortenedName } = await import('./shortenedName')
+  const { warnOfShortenedName } = await import('./shortenedName.ts')
   warnOfShortenedName(options.name, node.status().name)
   return node
 }
@@ -144,7 +144,7 @@ async function startLightNode(options: LightNodeOptions): Promise<RunningLightNo
       code: 'bad-option',
       message: "'key' must be the text of a key file. Read the file as UTF-8, or pass the value from newKey()."
     })
-  const { warnOfUnknownOptions } = await import('./unknownOptions')
+  const { warnOfUnknownOptions } = await import('./unknownOptions.ts')
   warnOfUnknownOptions('startNode() for a light node', options, [
     'join',
     'role',
@@ -154,19 +154,19 @@ async function startLightNode(options: LightNodeOptions): Promise<RunningLightNo
     'networkId',
     'checkpoint'
   ])
-  const { openLightPeer } = await import('../node/lightPeer')
+  const { openLightPeer } = await import('../node/lightPeer.ts')
   const { lightNodeHandle } = await import('#library/lightNodeHandle')
-  const { warnOfUnknownFields } = await import('./unknownFields')
+  const { warnOfUnknownFields } = await import('./unknownFields.ts')
   const { printReport } = await import('#platform/server/output')
   const dataDirectory = data == null ? null : expandHome(data)
   const { node, stop } = await openLightPeer({ join, name: name ?? null, dataDirectory, key, networkId, checkpoint })
-  const { askNextNonce } = await import('./serverHints')
+  const { askNextNonce } = await import('./serverHints.ts')
   const lacksJournal = key !== undefined && dataDirectory === null
   const outbox = {
     store: await openOutboxStore(dataDirectory, node.status(), stop),
     askNextNonce: lacksJournal ? (publicKey: string) => askNextNonce(join, publicKey) : undefined
   }
-  const { ForgottenTransactions } = await import('./forgottenTransactions')
+  const { ForgottenTransactions } = await import('./forgottenTransactions.ts')
   const forgotten = new ForgottenTransactions(node, join)
   return lightNodeHandle(node, {
     stop,
@@ -179,18 +179,18 @@ async function startLightNode(options: LightNodeOptions): Promise<RunningLightNo
 
 async function startFullNode(options: NodeOptions): Promise<RunningNode> {
   const { join, name, data, agent } = options
-  const { warnOfUnknownOptions } = await import('./unknownOptions')
+  const { warnOfUnknownOptions } = await import('./unknownOptions.ts')
   if (![undefined, 'full'].includes(options.role))
     process.emitWarning("startNode() starts a full node, because 'role' is neither 'full' nor 'light'.", {
       code: 'QUORUMBLE_UNKNOWN_OPTION'
     })
   warnOfUnknownOptions('startNode()', options, ['join', 'role', 'name', 'data', 'agent'])
   warnOfUnknownOptions('The agent of startNode()', agent, ['toml', 'script', 'onMessage'])
-  const { openPeer } = await import('../node/peer')
-  const { nodeHandle } = await import('./nodeHandle')
+  const { openPeer } = await import('../node/peer.ts')
+  const { nodeHandle } = await import('./nodeHandle.ts')
   const dataDirectory = data == null ? null : expandHome(data)
   const peer = await openPeer({ join, name: name ?? null, dataDirectory, ...programOf(agent) })
-  const { ForgottenTransactions } = await import('./forgottenTransactions')
+  const { ForgottenTransactions } = await import('./forgottenTransactions.ts')
   const forgotten = new ForgottenTransactions(peer.node, join)
   const store = await openOutboxStore(dataDirectory, peer.node.status(), peer.stop)
   return nodeHandle(peer, undefined, store, id => forgotten.find(id))
@@ -203,7 +203,7 @@ async function openOutboxStore(
   stop: () => Promise<void>
 ): Promise<OutboxStore | undefined> {
   if (dataDirectory === null) return undefined
-  const { openOutboxFile } = await import('./outboxFile')
+  const { openOutboxFile } = await import('./outboxFile.ts')
   return openOutboxFile(dataDirectory, status).catch(async (error: unknown) => {
     await stop()
     throw error
@@ -223,7 +223,7 @@ function programOf(agent: NodeOptions['agent']): Pick<PeerOptions, 'program' | '
  * accounts are funded. Rejects with a message that gives the cause and the remedy.
  */
 export async function startTestnet(options: TestnetOptions = {}): Promise<Testnet> {
-  return (await import('../testnet/startTestnet')).startTestnet(options)
+  return (await import('../testnet/startTestnet.ts')).startTestnet(options)
 }
 
 /**
@@ -231,7 +231,7 @@ export async function startTestnet(options: TestnetOptions = {}): Promise<Testne
  * @returns the hex-encoded body for a server's `POST /api/transactions`
  */
 export async function signTransaction(unsigned: Unsigned): Promise<ApiResult<string>> {
-  return (await import('./signTransaction')).signTransaction(unsigned)
+  return (await import('./signTransaction.ts')).signTransaction(unsigned)
 }
 
 /**
@@ -239,7 +239,7 @@ export async function signTransaction(unsigned: Unsigned): Promise<ApiResult<str
  * who has it can act as this agent.
  */
 export async function newKey(newcomer: Newcomer): Promise<ApiResult<string>> {
-  return (await import('./signTransaction')).newKey(newcomer)
+  return (await import('./signTransaction.ts')).newKey(newcomer)
 }
 
 /**
@@ -252,5 +252,5 @@ export async function newKey(newcomer: Newcomer): Promise<ApiResult<string>> {
 export async function checkProtocol(source: string, options: ProtocolOptions = {}): Promise<Grade> {
   const obstacle = runtimeObstacle('checkProtocol')
   if (obstacle !== null) throw startErrorOf(obstacle)
-  return (await import('./checkProtocol')).checkProtocol(source, options)
+  return (await import('./checkProtocol.ts')).checkProtocol(source, options)
 }

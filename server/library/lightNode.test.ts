@@ -6,12 +6,12 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
-import { readAgentOptions, runAgent } from '../cli/agent/agentCommand'
-import { readOptions } from '../cli/options/options'
-import { openNode } from '../node/openNode'
-import { startServer } from '../server'
-import { newKey, startNode } from './library'
-import type { LightNodeOptions, RunningLightNode, RunningNode, Status } from './library'
+import { readAgentOptions, runAgent } from '../cli/agent/agentCommand.ts'
+import { readOptions } from '../cli/options/options.ts'
+import { openNode } from '../node/openNode.ts'
+import { startServer } from '../server.ts'
+import { newKey, startNode } from './library.ts'
+import type { LightNodeOptions, RunningLightNode, RunningNode, Status } from './library.ts'
 
 const PATIENCE = { timeout: 30_000 }
 

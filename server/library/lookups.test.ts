@@ -4,10 +4,10 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { readOptions } from '../cli/options/options'
-import { openNode } from '../node/openNode'
-import { startServer } from '../server'
-import { startNode } from './library'
+import { readOptions } from '../cli/options/options.ts'
+import { openNode } from '../node/openNode.ts'
+import { startServer } from '../server.ts'
+import { startNode } from './library.ts'
 
 it('sees the same final blocks, transaction and account as the server', async () => {
   const root = await mkdtemp(join(tmpdir(), 'quorumble-lookups-'))

@@ -8,11 +8,11 @@ import type { OutboxStore } from '#library/outbox/outboxStore'
 import { unlessRoomIsLost } from '#library/roomLoss'
 import { sharedMethods } from '#library/sharedMethods'
 import { printReport } from '#platform/server/output'
-import { finalBlocks } from '../node/finalBlocks'
-import type { Peer } from '../node/peer'
+import { finalBlocks } from '../node/finalBlocks.ts'
+import type { Peer } from '../node/peer.ts'
 import { NodeListeners } from '#library/nodeListeners'
 import type { RunningNode } from '#library/runningNode'
-import { warnOfUnknownFields } from './unknownFields'
+import { warnOfUnknownFields } from './unknownFields.ts'
 
 /** @param store the store of the node's outbox. The default is in memory. */
 export function nodeHandle(

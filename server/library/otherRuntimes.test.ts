@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { checkProtocol, startNode, startTestnet } from './library'
+import { checkProtocol, startNode, startTestnet } from './library.ts'
 
 it.each(['Deno', 'Bun'])('says under %s that a call needs Node.js', async name => {
   const key = name.toLowerCase()

@@ -2,7 +2,7 @@
  * Recognises Deno and Bun. They imitate Node.js well enough to load the package, but nodes and worker
  * threads then hang or fail with misleading errors.
  */
-import type { Obstacle } from './testEnvironment'
+import type { Obstacle } from './testEnvironment.ts'
 
 const RUNTIMES = { deno: 'Deno', bun: 'Bun' }
 

@@ -2,7 +2,7 @@ import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { openOutboxFile } from './outboxFile'
+import { openOutboxFile } from './outboxFile.ts'
 
 const AGENT = { networkId: 'ab'.repeat(32), publicKey: 'cd'.repeat(32) }
 const NAME = 'outbox-abababababababab-cdcdcdcdcdcdcdcd'

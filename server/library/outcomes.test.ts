@@ -7,9 +7,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { expect, it, onTestFinished } from 'vitest'
-import { advance, testnet, TESTNET_TEST } from '../testing/testnet'
-import { newKey, signTransaction, startNode } from './library'
-import type { NodeOptions, Result, RunningNode, Testnet } from './library'
+import { advance, testnet, TESTNET_TEST } from '../testing/testnet.ts'
+import { newKey, signTransaction, startNode } from './library.ts'
+import type { NodeOptions, Result, RunningNode, Testnet } from './library.ts'
 
 function valueOf<T>(result: Result<T>): T {
   if (!result.ok) throw new Error(result.message)

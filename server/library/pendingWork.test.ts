@@ -6,9 +6,9 @@ import { mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promi
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { testnet, TESTNET_TEST } from '../testing/testnet'
-import { startNode } from './library'
-import type { NodeOptions, RunningNode } from './library'
+import { testnet, TESTNET_TEST } from '../testing/testnet.ts'
+import { startNode } from './library.ts'
+import type { NodeOptions, RunningNode } from './library.ts'
 
 const LIST = { channel: 'list', initial: [] as unknown[], apply: (list: unknown[], item: unknown) => [...list, item] }
 /** The files whose change makes nodemon restart a program. */

@@ -4,8 +4,8 @@ import type { Score } from '#shared/workbench/stages'
 import { CHECKS_FAILED } from '#shared/workbench/workbench'
 import type { Attack, CheckProgress, CheckResult } from '#shared/workbench/workbench'
 import type { WorkbenchClient } from '#shared/workbench/workbenchClient'
-import type { Search } from './protocolOptions'
-import { searchProtocol } from './protocolSearch'
+import type { Search } from './protocolOptions.ts'
+import { searchProtocol } from './protocolSearch.ts'
 
 export interface Grade extends CheckResult, Score {
   /** Reasons for a teacher to read the protocol, each a sentence. The score is sure only if there are none. */

@@ -10,9 +10,9 @@ import { ATTACKS, DEFAULT_RUNS, GOALS, WORKBENCH_LIMITS } from '#shared/workbenc
 import type { CheckOptions, CheckProgress } from '#shared/workbench/workbench'
 import { parseScenario } from '#shared/workbench/workbenchScenario'
 import { suggestion } from '#platform/server/argumentErrors'
-import { StartError } from '../cli/startError'
-import { copyFinder } from './copies'
-import { unknownOptions } from './unknownOptions'
+import { StartError } from '../cli/startError.ts'
+import { copyFinder } from './copies.ts'
+import { unknownOptions } from './unknownOptions.ts'
 
 /** The steps that a protocol may take outside the browser, on average in each run. */
 export const STEPS_PER_RUN = 3000

@@ -3,9 +3,9 @@ import type { ProtocolFile } from '#shared/workbench/protocolFile'
 import type { CheckProgress, CheckResult } from '#shared/workbench/workbench'
 import type { WorkbenchClient } from '#shared/workbench/workbenchClient'
 import { failedCheck } from '#shared/workbench/workbenchScenario'
-import { StartError } from '../cli/startError'
-import { MIN_STEP_LIMIT } from './protocolOptions'
-import type { Search } from './protocolOptions'
+import { StartError } from '../cli/startError.ts'
+import { MIN_STEP_LIMIT } from './protocolOptions.ts'
+import type { Search } from './protocolOptions.ts'
 
 /** The processor time that `quorumble check` allows one run. It stops built-ins whose work is not counted in steps. */
 const RUN_CPU_SECONDS = 120

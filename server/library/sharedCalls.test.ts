@@ -6,9 +6,9 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { advance, testnet, TESTNET_TEST } from '../testing/testnet'
-import { newKey, signTransaction, startNode } from './library'
-import type { NodeOptions, Payment, Result, RunningNode, Testnet } from './library'
+import { advance, testnet, TESTNET_TEST } from '../testing/testnet.ts'
+import { newKey, signTransaction, startNode } from './library.ts'
+import type { NodeOptions, Payment, Result, RunningNode, Testnet } from './library.ts'
 
 function valueOf<T>(result: Result<T>): T {
   if (!result.ok) throw new Error(result.message)

@@ -4,7 +4,7 @@ import { decode } from '#core/encoding/codec'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { Transaction } from '#core/schema'
 import { writeKeyFile } from '#node/storage/keyFile'
-import { newKey, signTransaction } from './signTransaction'
+import { newKey, signTransaction } from './signTransaction.ts'
 
 const networkId = 'ab'.repeat(32)
 const secretKey = new Uint8Array(32).fill(3)

@@ -5,9 +5,9 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { slowProxy } from '#scripts/test/slowProxy.mjs'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { testnet } from '../testing/testnet'
-import { startNode } from './library'
-import type { NodeOptions, RunningNode } from './library'
+import { testnet } from '../testing/testnet.ts'
+import { startNode } from './library.ts'
+import type { NodeOptions, RunningNode } from './library.ts'
 
 const SLOW_TEST = { timeout: scaledTimeout(240_000) }
 /** The average delay of the Wi-Fi that the manual calls slow, and its longest. */

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { startNode, startTestnet } from './library'
+import { startNode, startTestnet } from './library.ts'
 
 let testnet
 beforeAll(async () => {

@@ -2,7 +2,7 @@
 // Node fixes a built-in module's named exports at its first import, so this one also keeps the
 // modules that are loaded later from getting fakes.
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { clearTimeout, reloadTimers, setTimeout } from './realTime'
+import { clearTimeout, reloadTimers, setTimeout } from './realTime.ts'
 
 export interface Obstacle {
   code: 'fake-timers' | 'dom-environment' | 'unsupported-runtime'

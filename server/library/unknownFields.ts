@@ -1,5 +1,5 @@
 import { intentFieldNames } from '#node/intents/intents'
-import { warnOfUnknownOptions } from './unknownOptions'
+import { warnOfUnknownOptions } from './unknownOptions.ts'
 
 /** Warns about the fields that a transaction ignores. An unknown kind gets no warning, because it is refused. */
 export function warnOfUnknownFields(intent: unknown): void {

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { fakeStatus } from '../testing/fakeNode'
-import { BOT_LINGER_MS, ServerBots } from './bots'
+import { fakeStatus } from '../testing/fakeNode.ts'
+import { BOT_LINGER_MS, ServerBots } from './bots.ts'
 
 let running, visitors, unidentified, programs, departed, status, obstacle, isClassRunning, practice, started
 

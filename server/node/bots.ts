@@ -12,8 +12,8 @@ import type { AgentView } from '#shared/views/agents'
 import { botName } from '#shared/social/bots'
 import type { PracticeNodesView } from '#shared/social/bots'
 import { AwakeClock } from '#node/awakeClock'
-import type { ServerSimulatedNodes } from '../classroom/simulated/simulatedNodes'
-import type { ServerNode } from './serverNode'
+import type { ServerSimulatedNodes } from '../classroom/simulated/simulatedNodes.ts'
+import type { ServerNode } from './serverNode.ts'
 
 /**
  * The most practice nodes that a server runs. With the server and one visitor they make the

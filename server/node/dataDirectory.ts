@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { refuseDamagedDatabase } from '#platform/server/levelDamage'
 import { inUseError, isDatabaseInUse, lockFolder } from '#platform/server/levelDatabase'
 import type { Unlock } from '#platform/server/levelDatabase'
-import { StartError } from '../cli/startError'
+import { StartError } from '../cli/startError.ts'
 import { isLockError, renameWithRetry } from '#platform/server/lockedFiles'
 
 /**

@@ -4,11 +4,11 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSyn
 import { join } from 'node:path'
 import { beforeEach, expect, it, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { exportOrImport } from '../cli/backup/exportImport'
-import { readOptions } from '../cli/options/options'
-import { printedErrors } from '../testing/fullDisk'
-import { scratchFolder } from '../testing/released'
-import { serveClass } from '../testing/servedClass'
+import { exportOrImport } from '../cli/backup/exportImport.ts'
+import { readOptions } from '../cli/options/options.ts'
+import { printedErrors } from '../testing/fullDisk.ts'
+import { scratchFolder } from '../testing/released.ts'
+import { serveClass } from '../testing/servedClass.ts'
 
 vi.setConfig({ testTimeout: scaledTimeout(120_000) })
 

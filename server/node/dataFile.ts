@@ -7,7 +7,7 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import type { Result } from '#core/result'
 import { PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
-import { StartError } from '../cli/startError'
+import { StartError } from '../cli/startError.ts'
 
 export const REQUIRED_FOLDER = 'required'
 

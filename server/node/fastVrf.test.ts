@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { createSigner } from '#core/crypto/ed25519'
 import { taggedHash } from '#core/crypto/hash'
 import { ECVRF } from '#core/crypto/vrfScheme'
-import { loadFastVrf } from './fastVrf'
+import { loadFastVrf } from './fastVrf.ts'
 
 it('libsodium loads, and gives the same VRF proofs and signatures with noise as JavaScript', async () => {
   const fast = await loadFastVrf()

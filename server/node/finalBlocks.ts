@@ -2,7 +2,7 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
 import type { ApiResult } from '#shared/apiResult'
 import type { BlockDetail } from '#shared/views/chain'
-import type { ServerNode } from './serverNode'
+import type { ServerNode } from './serverNode.ts'
 
 /** How long to wait before asking again when the node has too many calls pending. */
 const BUSY_RETRY_MS = 100

@@ -8,10 +8,10 @@ import { Genesis, STRATEGY_MAJORITY, STRATEGY_PERSONALITY, STRATEGY_SOCIAL } fro
 import { RULES_VERSION } from '#core/state/version'
 import { StateIndex } from '#core/state/worldState'
 import { signerAt } from '#core/testing/network'
-import { firstConfig, firstGenesis } from './firstGenesis'
-import { MEMBERSHIP_NAMES } from '../cli/options/optionValues'
-import { readOptions } from '../cli/options/options'
-import { StartError } from '../cli/startError'
+import { firstConfig, firstGenesis } from './firstGenesis.ts'
+import { MEMBERSHIP_NAMES } from '../cli/options/optionValues.ts'
+import { readOptions } from '../cli/options/options.ts'
+import { StartError } from '../cli/startError.ts'
 
 const keys = [signerAt(1).publicKey, signerAt(2).publicKey]
 const defaults = readOptions([], {})

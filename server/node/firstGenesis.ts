@@ -14,9 +14,9 @@ import { TIERS } from '#core/state/stake'
 import { RULES_VERSION } from '#core/state/version'
 import { CONFLICT_STRATEGIES } from '#node/base/conflictStrategies'
 import { foundersPlot } from '#node/production/foundersPlot'
-import { StartError } from '../cli/startError'
-import type { Membership } from '../cli/options/optionValues'
-import type { ServerOptions } from '../cli/options/options'
+import { StartError } from '../cli/startError.ts'
+import type { Membership } from '../cli/options/optionValues.ts'
+import type { ServerOptions } from '../cli/options/options.ts'
 
 const NETWORK_NAME = 'Quorumble'
 

@@ -3,12 +3,12 @@
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { readOptions } from '../cli/options/options'
-import { startServer } from '../server'
-import { scratchFolder } from '../testing/released'
-import { openNode } from './openNode'
-import { openPeer } from './peer'
-import type { Peer } from './peer'
+import { readOptions } from '../cli/options/options.ts'
+import { startServer } from '../server.ts'
+import { scratchFolder } from '../testing/released.ts'
+import { openNode } from './openNode.ts'
+import { openPeer } from './peer.ts'
+import type { Peer } from './peer.ts'
 
 const eventually = () => ({ timeout: scaledTimeout(60_000), interval: 250 })
 

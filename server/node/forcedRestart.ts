@@ -7,7 +7,7 @@ import type { Status } from '#shared/views/status'
 import { AwakeClock } from '#node/awakeClock'
 import type { HostControls } from '#classHost/runtime/classInit'
 import type { NodeStore } from '#node/ports'
-import type { ServerNode } from './serverNode'
+import type { ServerNode } from './serverNode.ts'
 import { printError } from '#platform/server/output'
 
 /** How often the node's status is read. */

@@ -5,8 +5,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { readOptions } from '../cli/options/options'
-import { POLL, serve } from '../testing/inProcessServer'
+import { readOptions } from '../cli/options/options.ts'
+import { POLL, serve } from '../testing/inProcessServer.ts'
 import { createSmallDisk, hasSmallDisks } from '#scripts/test/fixtures/smallDisk'
 
 let output = ''

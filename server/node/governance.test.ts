@@ -2,8 +2,8 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { TransactionIntent } from '#shared/api'
 import type { Status } from '#shared/views/status'
 import type { NodeRuntime } from '#node/runtime/nodeRuntime'
-import { scheduleGovernance } from './governance'
-import { readOptions } from '../cli/options/options'
+import { scheduleGovernance } from './governance.ts'
+import { readOptions } from '../cli/options/options.ts'
 
 const status = {
   family: 'midnight',

@@ -5,8 +5,8 @@
 import type { TransactionIntent } from '#shared/api'
 import type { Status } from '#shared/views/status'
 import type { NodeRuntime } from '#node/runtime/nodeRuntime'
-import { firstConfig } from './firstGenesis'
-import type { ServerOptions } from '../cli/options/options'
+import { firstConfig } from './firstGenesis.ts'
+import type { ServerOptions } from '../cli/options/options.ts'
 import { onChainName } from '#core/text/displayName'
 import { printLine } from '#platform/server/output'
 

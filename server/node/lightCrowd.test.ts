@@ -13,11 +13,11 @@ import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { createTabNetwork } from '#platform/libp2p/tabNode'
 import { MemoryDatabase, MemoryStore } from '#platform/memoryStore'
 import { systemClock } from '#platform/systemClock'
-import { readOptions } from '../cli/options/options'
-import { startServer } from '../server'
-import { scratchFolder } from '../testing/released'
-import { openNode } from './openNode'
-import { findSharedRoom } from './roomDiscovery'
+import { readOptions } from '../cli/options/options.ts'
+import { startServer } from '../server.ts'
+import { scratchFolder } from '../testing/released.ts'
+import { openNode } from './openNode.ts'
+import { findSharedRoom } from './roomDiscovery.ts'
 
 /** The crowd shares a thread with the server. The simulator tests larger ones. */
 const CROWD = 16

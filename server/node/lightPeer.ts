@@ -11,12 +11,12 @@ import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { printError } from '#platform/server/output'
 import { createServerProbe } from '#platform/libp2p/serverProbe'
 import { systemClock } from '#platform/systemClock'
-import { startErrorOf } from '../cli/startError'
-import { version } from '../version'
-import { createPeerNetwork, freshIdentity, openPeerStore } from './peerSetup'
-import { loadFastVrf } from './fastVrf'
-import { findLightRoom } from './roomDiscovery'
-import type { Room } from './roomDiscovery'
+import { startErrorOf } from '../cli/startError.ts'
+import { version } from '../version.ts'
+import { createPeerNetwork, freshIdentity, openPeerStore } from './peerSetup.ts'
+import { loadFastVrf } from './fastVrf.ts'
+import { findLightRoom } from './roomDiscovery.ts'
+import type { Room } from './roomDiscovery.ts'
 
 export interface LightPeerOptions extends Omit<JoinOptions, 'join'> {
   /** As in `JoinOptions`, or a room that has been found already. */

@@ -3,7 +3,7 @@ import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { StoreError } from '#node/ports'
 import { hasDatabase } from '#platform/server/levelStore'
-import { WATERMARKS_FOLDER } from './dataDirectory'
+import { WATERMARKS_FOLDER } from './dataDirectory.ts'
 
 /**
  * A key's watermark file is created after its database, and outlives it.

@@ -1,5 +1,5 @@
 /** Prepares the options with which a running server opens its next room, or the same one again. */
-import type { ServerOptions } from '../cli/options/options'
+import type { ServerOptions } from '../cli/options/options.ts'
 
 /**
  * Returns the options for a replacement room. It drops those that apply only to the server's first

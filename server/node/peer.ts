@@ -16,16 +16,16 @@ import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import type { TabNodeInit } from '#platform/libp2p/tabNode'
 import { createServerProbe } from '#platform/libp2p/serverProbe'
 import { systemClock } from '#platform/systemClock'
-import { createServerComputeThread } from '../threads/computeThread'
-import { loadFastVrf } from './fastVrf'
-import { StartError } from '../cli/startError'
-import { openServerPlots } from '../threads/plotThread'
-import { explainNewerRules } from './newerRulesError'
-import { createPeerNetwork, freshIdentity, openPeerStore } from './peerSetup'
-import { findSharedRoom } from './roomDiscovery'
-import type { Room } from './roomDiscovery'
-import { checkScriptLoads, printScriptMessages } from './scriptErrors'
-import { version } from '../version'
+import { createServerComputeThread } from '../threads/computeThread.ts'
+import { loadFastVrf } from './fastVrf.ts'
+import { StartError } from '../cli/startError.ts'
+import { openServerPlots } from '../threads/plotThread.ts'
+import { explainNewerRules } from './newerRulesError.ts'
+import { createPeerNetwork, freshIdentity, openPeerStore } from './peerSetup.ts'
+import { findSharedRoom } from './roomDiscovery.ts'
+import type { Room } from './roomDiscovery.ts'
+import { checkScriptLoads, printScriptMessages } from './scriptErrors.ts'
+import { version } from '../version.ts'
 import { printError } from '#platform/server/output'
 
 export interface PeerOptions {
@@ -109,7 +109,7 @@ export async function openPeer({
         fastSign: nodeFastSign,
         fastVrf: await loadFastVrf(),
         version,
-        openScripts: async () => (await import('../threads/scriptThread')).openScripts(),
+        openScripts: async () => (await import('../threads/scriptThread.ts')).openScripts(),
         ...(plots === undefined
           ? {}
           : { openPlots: onlyIfExisting => openServerPlots(plots, publicKeyOf(identity.secretKey), onlyIfExisting) })

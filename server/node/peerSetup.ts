@@ -18,10 +18,10 @@ import { toStoreError } from '#platform/server/levelErrors'
 import { openLevelStore } from '#platform/server/levelStore'
 import { openSocket } from '#platform/server/openSocket'
 import { watermarksInFolder } from '#platform/server/watermarkFiles'
-import { startErrorOf } from '../cli/startError'
-import { WATERMARKS_FOLDER } from './dataDirectory'
-import { refuseLostDatabase } from './lostDatabase'
-import type { Room } from './roomDiscovery'
+import { startErrorOf } from '../cli/startError.ts'
+import { WATERMARKS_FOLDER } from './dataDirectory.ts'
+import { refuseLostDatabase } from './lostDatabase.ts'
+import type { Room } from './roomDiscovery.ts'
 
 /** @throws StartError if the name is invalid */
 export function freshIdentity(name: string | null): Identity {

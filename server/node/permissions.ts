@@ -2,9 +2,9 @@
 import { accessSync, constants, globSync, statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { ownerOf } from '#platform/server/folderOwner'
-import { StartError } from '../cli/startError'
-import { storeDirectory, WATERMARKS_FOLDER } from './dataDirectory'
-import { DATA_FILE_NAMES, REQUIRED_FOLDER } from './dataFile'
+import { StartError } from '../cli/startError.ts'
+import { storeDirectory, WATERMARKS_FOLDER } from './dataDirectory.ts'
+import { DATA_FILE_NAMES, REQUIRED_FOLDER } from './dataFile.ts'
 
 /** What every start uses. The folder may also hold the operator's own files, or `lost+found`. */
 const ENTRIES = ['lock', WATERMARKS_FOLDER, REQUIRED_FOLDER, 'offers', 'teacher', 'address', ...DATA_FILE_NAMES]

@@ -1,8 +1,8 @@
 /** Spells the addresses of the server's port as multiaddrs. */
 import { relayAddressAt } from '#shared/serverUrl'
-import { hostAddresses, listensEverywhere, localHost } from '../address/hostAddresses'
-import { listAdapters, NO_ROUTING } from '../address/systemNetwork'
-import type { ServerOptions } from '../cli/options/options'
+import { hostAddresses, listensEverywhere, localHost } from '../address/hostAddresses.ts'
+import { listAdapters, NO_ROUTING } from '../address/systemNetwork.ts'
+import type { ServerOptions } from '../cli/options/options.ts'
 
 /**
  * Returns the addresses that the node announces to its peers, at which the tabs of another server

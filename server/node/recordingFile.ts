@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, openSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { createRecorder } from '#sim/engine/recording'
-import { StartError } from '../cli/startError'
+import { StartError } from '../cli/startError.ts'
 import { AppendingFile } from '#platform/server/appendingFile'
 import { describeDiskFull } from '#platform/server/atomicFile'
 import { isNoSpace } from '#platform/server/diskSpace'

@@ -3,10 +3,10 @@ import type { RoomRules } from '#shared/views/room'
 import { recoveryModeOf } from '#core/consensus/recoveryMode'
 import type { Genesis } from '#core/schema'
 import { FIRST_VERSION } from '#core/state/version'
-import { StartError } from '../cli/startError'
-import type { ServerOptions } from '../cli/options/options'
-import { isAnchoredBy } from './firstGenesis'
-import type { GenesisOptions } from './firstGenesis'
+import { StartError } from '../cli/startError.ts'
+import type { ServerOptions } from '../cli/options/options.ts'
+import { isAnchoredBy } from './firstGenesis.ts'
+import type { GenesisOptions } from './firstGenesis.ts'
 
 /** @throws StartError if `--recovery` asks for a mode that the room's genesis rules out */
 export function checkRecovery(genesis: Genesis, { recovery }: Pick<ServerOptions, 'recovery'>): void {

@@ -3,12 +3,12 @@
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { readOptions } from '../cli/options/options'
-import { openStore } from '../server'
-import { freshServerIdentity } from './serverKey'
-import { POLL, serve } from '../testing/inProcessServer'
-import { scratchFolder } from '../testing/released'
-import { exportOrImport } from '../cli/backup/exportImport'
+import { readOptions } from '../cli/options/options.ts'
+import { openStore } from '../server.ts'
+import { freshServerIdentity } from './serverKey.ts'
+import { POLL, serve } from '../testing/inProcessServer.ts'
+import { scratchFolder } from '../testing/released.ts'
+import { exportOrImport } from '../cli/backup/exportImport.ts'
 
 const SLOW = { timeout: scaledTimeout(120_000) }
 

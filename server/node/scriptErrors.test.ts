@@ -7,12 +7,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { readAgentOptions, runAgent } from '../cli/agent/agentCommand'
-import { readOptions } from '../cli/options/options'
-import { StartError } from '../cli/startError'
-import { startNode } from '../library/library'
-import { startServer } from '../server'
-import { openNode } from './openNode'
+import { readAgentOptions, runAgent } from '../cli/agent/agentCommand.ts'
+import { readOptions } from '../cli/options/options.ts'
+import { StartError } from '../cli/startError.ts'
+import { startNode } from '../library/library.ts'
+import { startServer } from '../server.ts'
+import { openNode } from './openNode.ts'
 
 const timeout = scaledTimeout(60_000)
 const printed = { log: [], error: [] }

@@ -3,7 +3,7 @@ import type { ScriptFailure } from '#agent/script/view'
 import { formatScriptMessage } from '#agent/script/message'
 import type { ScriptListener } from '#agent/script/message'
 import { printError, printLine } from '#platform/server/output'
-import { StartError } from '../cli/startError'
+import { StartError } from '../cli/startError.ts'
 
 /** Failures that may only mean that the machine is busy. They are reported if they recur. */
 const TRANSIENT_FAILURES: readonly ScriptFailure[] = ['killed', 'unavailable']
@@ -13,7 +13,7 @@ const TRANSIENT_FAILURES: readonly ScriptFailure[] = ['killed', 'unavailable']
  * @throws StartError if it fails or does not define `decide`
  */
 export async function checkScriptLoads(source: string, name: string): Promise<void> {
-  const sandbox = (await import('../threads/scriptThread')).openScripts()
+  const sandbox = (await import('../threads/scriptThread.ts')).openScripts()
   const { result } = await sandbox.run(source, null)
   sandbox.stop()
   if (result.ok || TRANSIENT_FAILURES.includes(result.code)) return

@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { openLevelStore } from '#platform/server/levelStore'
-import { readOptions } from '../cli/options/options'
+import { readOptions } from '../cli/options/options.ts'
 import { contentsOfFolder } from '#scripts/test/fixtures/fileFaults'
-import { StartError } from '../cli/startError'
-import { freshServerIdentity, identityFactory, openServerKey } from './serverKey'
+import { StartError } from '../cli/startError.ts'
+import { freshServerIdentity, identityFactory, openServerKey } from './serverKey.ts'
 
 let root = ''
 beforeEach(async () => {

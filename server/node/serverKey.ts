@@ -6,8 +6,8 @@ import { getRandomValues, randomInt } from 'node:crypto'
 import { checkPassphrase, SEAL_RANDOM_BYTES } from '#core/crypto/seal'
 import { changePassphrase, sealKey, unlockStore } from '#node/storage/keyLock'
 import type { Identity, NodeStore } from '#node/ports'
-import { StartError } from '../cli/startError'
-import type { ServerOptions } from '../cli/options/options'
+import { StartError } from '../cli/startError.ts'
+import type { ServerOptions } from '../cli/options/options.ts'
 
 /** The name of the agent of a server that creates a room. */
 const SERVER_NAME = 'Lighthouse'

@@ -3,11 +3,11 @@
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { readOptions } from '../cli/options/options'
-import { startNode } from '../library/library'
-import { startServer } from '../server'
-import { scratchFolder } from '../testing/released'
-import { openNode } from './openNode'
+import { readOptions } from '../cli/options/options.ts'
+import { startNode } from '../library/library.ts'
+import { startServer } from '../server.ts'
+import { scratchFolder } from '../testing/released.ts'
+import { openNode } from './openNode.ts'
 
 const eventually = () => ({ timeout: scaledTimeout(60_000), interval: 250 })
 

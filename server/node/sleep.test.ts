@@ -7,8 +7,8 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import type { Status } from '#shared/views/status'
 import { findFreePort } from '#platform/server/freePort'
-import { startNode } from '../library/library'
-import { scratchFolder } from '../testing/released'
+import { startNode } from '../library/library.ts'
+import { scratchFolder } from '../testing/released.ts'
 
 const MAIN = fileURLToPath(new URL('../main.ts', import.meta.url))
 const SLEEP_MS = 3_600_000

@@ -6,12 +6,12 @@ import { readdirSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { forceRestart } from './forcedRestart'
-import { openNode } from './openNode'
-import { readOptions } from '../cli/options/options'
-import { startServer } from '../server'
-import { fakeStatus } from '../testing/fakeNode'
-import { scratchFolder } from '../testing/released'
+import { forceRestart } from './forcedRestart.ts'
+import { openNode } from './openNode.ts'
+import { readOptions } from '../cli/options/options.ts'
+import { startServer } from '../server.ts'
+import { fakeStatus } from '../testing/fakeNode.ts'
+import { scratchFolder } from '../testing/released.ts'
 
 const POLL = { timeout: scaledTimeout(20_000), interval: 50 }
 const paused = { cause: 'quorum', since: 0, missing: [{ publicKey: 'aa', name: 'Ada' }], newcomers: 1 }

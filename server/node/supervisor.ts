@@ -3,14 +3,14 @@
  * `--re-anchor` was given.
  */
 import type { HostControls } from '#classHost/runtime/classInit'
-import { forceRestart } from './forcedRestart'
-import { awaitsFamilyChange } from './governance'
-import type { ServerOptions } from '../cli/options/options'
-import { PauseReporter } from '../cli/pauseReporter'
-import { isStorageFailing, StorageReporter } from '../notices/storageReporter'
-import { ClockReporter } from '../notices/clockReporter'
-import { TreasuryReporter } from '../notices/treasuryReporter'
-import type { ServerNode } from './serverNode'
+import { forceRestart } from './forcedRestart.ts'
+import { awaitsFamilyChange } from './governance.ts'
+import type { ServerOptions } from '../cli/options/options.ts'
+import { PauseReporter } from '../cli/pauseReporter.ts'
+import { isStorageFailing, StorageReporter } from '../notices/storageReporter.ts'
+import { ClockReporter } from '../notices/clockReporter.ts'
+import { TreasuryReporter } from '../notices/treasuryReporter.ts'
+import type { ServerNode } from './serverNode.ts'
 import { printError, printLine } from '#platform/server/output'
 
 /** How often the room's status is read. */

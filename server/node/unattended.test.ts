@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { evaluateBlock, NEUTRAL_FACTS } from '#core/opinions/blockEvaluation'
 import type { EvaluationFacts } from '#core/opinions/blockEvaluation'
-import { UNATTENDED_SERVER } from './unattended'
+import { UNATTENDED_SERVER } from './unattended.ts'
 
 const seed = { judge: new Uint8Array(32).fill(1), block: new Uint8Array(32).fill(2) }
 const evaluate = (facts: Partial<EvaluationFacts>) =>

@@ -4,8 +4,8 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describeWriteFailure } from '#platform/server/atomicFile'
 import { removeWithRetry } from '#platform/server/lockedFiles'
-import { StartError } from '../cli/startError'
-import { storeDirectory } from './dataDirectory'
+import { StartError } from '../cli/startError.ts'
+import { storeDirectory } from './dataDirectory.ts'
 
 /** The mark is in the store's own folder, so it is set aside with its room. */
 const markOf = (dataDirectory: string): string => join(storeDirectory(dataDirectory), 'import-unfinished')

@@ -13,13 +13,13 @@ import type { Status } from '#shared/views/status'
 import { SNAPSHOT_EVERY } from '#node/storage/snapshotManager'
 import { STATE_SYNC_FROM } from '#node/sync/stateSync'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { readOptions } from '../cli/options/options'
-import { PauseReporter } from '../cli/pauseReporter'
-import { startNode } from '../library/library'
-import { startServer, withStore } from '../server'
-import type { OpenedNode } from '../server'
-import { scratchFolder } from '../testing/released'
-import { openNode } from './openNode'
+import { readOptions } from '../cli/options/options.ts'
+import { PauseReporter } from '../cli/pauseReporter.ts'
+import { startNode } from '../library/library.ts'
+import { startServer, withStore } from '../server.ts'
+import type { OpenedNode } from '../server.ts'
+import { scratchFolder } from '../testing/released.ts'
+import { openNode } from './openNode.ts'
 
 const ASKS_FOR_UPGRADE = { code: 'newer-room', message: expect.stringContaining('Upgrade') as string }
 const DIVERGED = { ok: false, code: 'diverged', message: expect.stringContaining('Upgrade Quorumble') as string }
@@ -35,7 +35,7 @@ beforeAll(async () => {
   const { midnight } = await import('#core/families/midnight/rules')
   const modes = midnight.modes as string[]
   modes.push('future')
-  later = { ...(await import('../server')), ...(await import('./openNode')) }
+  later = { ...(await import('../server.ts')), ...(await import('./openNode.ts')) }
   vi.resetModules()
 }, TIMEOUT.timeout)
 

@@ -3,11 +3,11 @@ import { encode } from '#core/encoding/codec'
 import { Block } from '#core/schema'
 import type { Stored } from '#node/ports'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { fakeStatus } from '../testing/fakeNode'
-import { scratchFolder } from '../testing/released'
-import { startWatchedServer } from '../testing/watchedServer'
-import { ClockReporter, warnOfClockStep } from './clockReporter'
-import { DAY_MS, MINUTE_MS } from './roughDuration'
+import { fakeStatus } from '../testing/fakeNode.ts'
+import { scratchFolder } from '../testing/released.ts'
+import { startWatchedServer } from '../testing/watchedServer.ts'
+import { ClockReporter, warnOfClockStep } from './clockReporter.ts'
+import { DAY_MS, MINUTE_MS } from './roughDuration.ts'
 
 describe('the reports on the clock', () => {
   it('name a difference from room time once, and its end', () => {

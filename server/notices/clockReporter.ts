@@ -7,7 +7,7 @@ import { decode } from '#core/encoding/codec'
 import { Block } from '#core/schema'
 import type { Stored } from '#node/ports'
 import { printError } from '#platform/server/output'
-import { DAY_MS, MINUTE_MS, roughDuration } from './roughDuration'
+import { DAY_MS, MINUTE_MS, roughDuration } from './roughDuration.ts'
 
 /** The smallest difference between room time and this machine's clock that is reported. */
 const REPORTED_OFFSET_MS = 5 * MINUTE_MS

@@ -1,7 +1,7 @@
 /** Works out how long a room's treasury lasts, and which rewards it can afford. */
 import type { RoomRules } from '#shared/views/room'
 import { MAX_REWARD_RECIPIENTS, rewardPool } from '#core/families/midnight/rewards'
-import { YEAR_MS } from './roughDuration'
+import { YEAR_MS } from './roughDuration.ts'
 
 /** A treasury should last this long. The operator hears of any that does not. */
 export const TREASURY_HORIZON_MS = 10 * YEAR_MS

@@ -1,9 +1,9 @@
 /** Tells the operator when the room's treasury will be empty, and what prevents or repairs that. */
 import type { Status } from '#shared/views/status'
 import { REWARDS_BY_TIER } from '#core/families/midnight/parameters'
-import { DAY_MS, roughDuration, YEAR_MS } from './roughDuration'
-import { affordableRewardScale, TREASURY_HORIZON_MS, treasuryOutlook } from './treasuryOutlook'
-import type { TreasuryOutlook } from './treasuryOutlook'
+import { DAY_MS, roughDuration, YEAR_MS } from './roughDuration.ts'
+import { affordableRewardScale, TREASURY_HORIZON_MS, treasuryOutlook } from './treasuryOutlook.ts'
+import type { TreasuryOutlook } from './treasuryOutlook.ts'
 
 /** The operator is told each time that the remaining time falls below another of these. */
 const REMINDERS_MS = [TREASURY_HORIZON_MS, YEAR_MS, 30 * DAY_MS, DAY_MS]

@@ -1,4 +1,4 @@
-import type { Adapters } from '../address/systemNetwork'
+import type { Adapters } from '../address/systemNetwork.ts'
 
 /** Describes a physical network adapter with these addresses, as the system lists it. */
 export const adapter = (...addresses: string[]): NonNullable<Adapters[string]> =>

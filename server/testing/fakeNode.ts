@@ -5,8 +5,8 @@ import type { MiningStatus } from '#shared/views/production'
 import type { Status } from '#shared/views/status'
 import type { NodeSlices } from '#shared/views/update'
 import { FinalWaiters } from '#node/runtime/lookups/finalWaiters'
-import type { ServerNode } from '../node/serverNode'
-import { version } from '../version'
+import type { ServerNode } from '../node/serverNode.ts'
+import { version } from '../version.ts'
 
 const hex = (digit: string): string => digit.repeat(64)
 

@@ -13,8 +13,8 @@ import { createClassRecordWriter, NO_PAST, parseClassRecord, parsePastRecord } f
 import type { ClassDocument } from '#classHost/runtime/classRecord'
 import { MATCH_HOSTING } from '#classHost/runtime/matchHosting'
 import { parseMatchRecord, withMatch } from '#classHost/runtime/matchRecord'
-import type { ServerNode } from '../node/serverNode'
-import { FakeNode } from './fakeNode'
+import type { ServerNode } from '../node/serverNode.ts'
+import { FakeNode } from './fakeNode.ts'
 
 export const keyOf = (student: number): Hex => toHex(signerAt(student).publicKey)
 

@@ -4,10 +4,10 @@ import { expect, onTestFinished } from 'vitest'
 import type { NodeStore } from '#node/ports'
 import type { NodeRuntime } from '#node/runtime/nodeRuntime'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import type { ServerOptions } from '../cli/options/options'
-import { openNode } from '../node/openNode'
-import { startServer } from '../server'
-import type { OpenNode } from '../server'
+import type { ServerOptions } from '../cli/options/options.ts'
+import { openNode } from '../node/openNode.ts'
+import { startServer } from '../server.ts'
+import type { OpenNode } from '../server.ts'
 
 export const POLL = { timeout: scaledTimeout(60_000), interval: 50 }
 

@@ -6,10 +6,10 @@ import type { ClassUpdate } from '#shared/classroom/classroom'
 import { classMessageHash } from '#core/classroom/classSigning'
 import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'
-import { readOptions } from '../cli/options/options'
-import { openNode } from '../node/openNode'
-import { startServer } from '../server'
-import { scratchFolder } from './released'
+import { readOptions } from '../cli/options/options.ts'
+import { openNode } from '../node/openNode.ts'
+import { startServer } from '../server.ts'
+import { scratchFolder } from './released.ts'
 
 export async function serveClass(data = scratchFolder(), ...args: string[]) {
   const options = readOptions(['--data', data, ...args], {})!

@@ -2,9 +2,9 @@
 import { join } from 'node:path'
 import { onTestFinished } from 'vitest'
 import { machineSlowdown, scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { startTestnet } from '../library/library'
-import type { Testnet, TestnetAccount, TestnetOptions } from '../library/library'
-import { RELEASE_DE6050D3 } from './released'
+import { startTestnet } from '../library/library.ts'
+import type { Testnet, TestnetAccount, TestnetOptions } from '../library/library.ts'
+import { RELEASE_DE6050D3 } from './released.ts'
 
 export const TESTNET_TEST = { timeout: scaledTimeout(120_000) }
 

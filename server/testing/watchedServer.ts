@@ -3,11 +3,11 @@ import { join } from 'node:path'
 import { expect, onTestFinished, vi } from 'vitest'
 import type { NodeStore } from '#node/ports'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { readOptions } from '../cli/options/options'
-import type { ServerOptions } from '../cli/options/options'
-import { openNode } from '../node/openNode'
-import { startServer } from '../server'
-import type { OpenedNode } from '../server'
+import { readOptions } from '../cli/options/options.ts'
+import type { ServerOptions } from '../cli/options/options.ts'
+import { openNode } from '../node/openNode.ts'
+import { startServer } from '../server.ts'
+import type { OpenedNode } from '../server.ts'
 
 export const EVENTUALLY = { timeout: scaledTimeout(60_000), interval: 50 }
 

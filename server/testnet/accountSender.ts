@@ -22,11 +22,11 @@ import type { NodeRuntime } from '#node/runtime/nodeRuntime'
 import { parseIntent } from '#node/intents/intents'
 import { payloadOf } from '#node/transactions/payloads'
 import type { ComposedIntent } from '#node/transactions/payloads'
-import type { Cluster } from './cluster'
-import { droppedError, receiptOf, refusedError } from './outcomes'
-import type { Reason } from './outcomes'
-import { TestnetError } from './testnetError'
-import type { FullReceipt } from './types'
+import type { Cluster } from './cluster.ts'
+import { droppedError, receiptOf, refusedError } from './outcomes.ts'
+import type { Reason } from './outcomes.ts'
+import { TestnetError } from './testnetError.ts'
+import type { FullReceipt } from './types.ts'
 
 /** The refusals that say nothing about the transaction, which is therefore sent again later. */
 const TRANSIENT_CODES = new Set([

@@ -3,9 +3,9 @@ import type { ChannelMessage } from '#shared/apps/channels'
 import type { AppWatcher } from '#library/app/openApp'
 import { StateMachine } from '#library/app/stateMachine'
 import type { App, AppOptions } from '#library/app/types'
-import { differ, firstDifference, outcomeRecorder } from './appDifference'
-import type { History } from './appDifference'
-import type { TestnetError } from './testnetError'
+import { differ, firstDifference, outcomeRecorder } from './appDifference.ts'
+import type { History } from './appDifference.ts'
+import type { TestnetError } from './testnetError.ts'
 
 /** Four copies agree on a coin toss once in eight times, so a check replays the channel up to this often. */
 const MAX_REPLAYS = 24

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto'
 import type { ChannelMessage } from '#shared/apps/channels'
 import { stateToJson } from '#library/app/stateJson'
-import { TestnetError } from './testnetError'
+import { TestnetError } from './testnetError.ts'
 
 /** A state whose JSON is longer than this is recorded only now and then, or a long channel would take quadratic time. */
 const LARGE_STATE_CHARS = 32_768

@@ -5,8 +5,8 @@ import { join } from 'node:path'
 // oxlint-disable-next-line no-restricted-imports -- an application must work as a user's Svelte store
 import { get } from 'svelte/store'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { startNode, startTestnet } from '../library/library'
-import { testnetWithoutChannels } from '../testing/testnet'
+import { startNode, startTestnet } from '../library/library.ts'
+import { testnetWithoutChannels } from '../testing/testnet.ts'
 
 vi.setConfig({ testTimeout: 180_000 })
 

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { decodeGenesis } from '#core/chain/genesis'
 import { RULES_VERSION } from '#core/state/version'
 import { openLevelStore } from '#platform/server/levelStore'
-import { lockChain, planChain, writeManifest } from './chainPlan'
+import { lockChain, planChain, writeManifest } from './chainPlan.ts'
 
 const IN_USE = { code: 'bad-data', message: expect.stringContaining('in use by another process') }
 

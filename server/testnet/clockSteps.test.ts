@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { TESTNET_TEST, advance, testnet } from '../testing/testnet'
+import { TESTNET_TEST, advance, testnet } from '../testing/testnet.ts'
 
 const HOUR_MS = 3_600_000
 

@@ -7,10 +7,10 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { signTransaction } from '../library/library'
-import { readTestnetArguments } from './command'
-import { exposureWarning } from './commandOutput'
-import type { TestnetSummary } from './commandOutput'
+import { signTransaction } from '../library/library.ts'
+import { readTestnetArguments } from './command.ts'
+import { exposureWarning } from './commandOutput.ts'
+import type { TestnetSummary } from './commandOutput.ts'
 
 const COMMAND = fileURLToPath(new URL('../cli/command.ts', import.meta.url))
 const eventually = { timeout: scaledTimeout(60_000), interval: 100 }

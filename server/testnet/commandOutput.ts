@@ -1,7 +1,7 @@
 /** What `quorumble testnet` prints once the validators are running. */
-import { hostAddresses, isLoopbackHost, urlHost } from '../address/hostAddresses'
-import { listAdapters, readRouting } from '../address/systemNetwork'
-import type { Testnet, TestnetAccount } from './types'
+import { hostAddresses, isLoopbackHost, urlHost } from '../address/hostAddresses.ts'
+import { listAdapters, readRouting } from '../address/systemNetwork.ts'
+import type { Testnet, TestnetAccount } from './types.ts'
 
 /** The output of `--json`. */
 export interface TestnetSummary extends Pick<Testnet, 'url' | 'port' | 'networkId' | 'pageIsBuilt' | 'resumed'> {

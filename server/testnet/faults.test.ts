@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import { FAMILIES } from '#core/families/registry'
-import { advance, balances, finalHeights, testnet, TESTNET_TEST } from '../testing/testnet'
+import { advance, balances, finalHeights, testnet, TESTNET_TEST } from '../testing/testnet.ts'
 
 describe("a testnet's faults", TESTNET_TEST, () => {
   it.each(FAMILIES.map(({ name }) => [name, name === 'midnight' ? 300 : 50] as const))(

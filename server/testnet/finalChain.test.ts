@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { BlockEntry } from '#core/chain/blockTree'
-import { FinalChain } from './finalChain'
+import { FinalChain } from './finalChain.ts'
 
 /** Returns a tree whose final chain has these hashes, from height 0. */
 function treeOf(...hashes: string[]) {

@@ -1,8 +1,8 @@
 /** Follows the final blocks of all validators, and detects any two that conflict. */
 import type { BlockEntry, BlockTree } from '#core/chain/blockTree'
 import { toHex } from '#core/encoding/bytes'
-import { TestnetError } from './testnetError'
-import type { FinalBlock } from './types'
+import { TestnetError } from './testnetError.ts'
+import type { FinalBlock } from './types.ts'
 
 /** The number of recent heights whose final blocks are compared: an hour at the default interval. */
 const REMEMBERED_HEIGHTS = 18_000

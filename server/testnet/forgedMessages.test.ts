@@ -10,7 +10,7 @@ import { encode } from '#core/encoding/codec'
 import { fail } from '#core/result'
 import { TRANSACTION_KINDS, TX_POST, TX_TRANSFER } from '#core/transactions/dispatcher'
 import { ChannelQueries } from '#node/runtime/lookups/channelQueries'
-import { startNode, startTestnet } from '../library/library'
+import { startNode, startTestnet } from '../library/library.ts'
 
 vi.setConfig({ testTimeout: 180_000 })
 

@@ -2,8 +2,8 @@ import { describe, expect, it, vi } from 'vitest'
 import type { NetworkHandlers } from '#node/ports'
 import { networkContract } from '#platform/contract/networkContract'
 import { MAX_REQUEST_BYTES } from '#platform/libp2p/limits'
-import { InProcessHub } from './inProcessHub'
-import { bridge } from './networkWrappers'
+import { InProcessHub } from './inProcessHub.ts'
+import { bridge } from './networkWrappers.ts'
 
 networkContract('in-process hub', {
   create: async count => {

@@ -5,7 +5,7 @@
 import { RequestError } from '#node/ports'
 import type { Delivery, Network, NetworkHandlers, PeerId, PeerLink, Topic } from '#node/ports'
 import { MAX_GOSSIP_BYTES, MAX_REQUEST_BYTES, MAX_RESPONSE_BYTES } from '#platform/libp2p/limits'
-import { TaskQueue } from './taskQueue'
+import { TaskQueue } from './taskQueue.ts'
 
 /** The most messages in transit to one peer. Further ones are lost, as on a congested link. */
 const MAX_IN_TRANSIT = 100_000

@@ -3,9 +3,9 @@ import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { describe, expect, it, vi } from 'vitest'
 import { NodeRuntime } from '#node/runtime/nodeRuntime'
-import { startTestnet } from '../library/library'
-import type { Testnet } from '../library/library'
-import { advance, testnet, TESTNET_TEST } from '../testing/testnet'
+import { startTestnet } from '../library/library.ts'
+import type { Testnet } from '../library/library.ts'
+import { advance, testnet, TESTNET_TEST } from '../testing/testnet.ts'
 
 setFlagsFromString('--expose-gc')
 const collectGarbage = runInNewContext('gc') as () => void

@@ -3,8 +3,8 @@ import { transactionId } from '#core/crypto/signing'
 import { fromHex, toHex } from '#core/encoding/bytes'
 import type { Transaction } from '#core/schema'
 import { transactionContent } from '#node/views/transactionContent'
-import { TestnetError } from './testnetError'
-import type { FullReceipt } from './types'
+import { TestnetError } from './testnetError.ts'
+import type { FullReceipt } from './types.ts'
 
 /** Why the chain or a node refuses a transaction. */
 export interface Reason {

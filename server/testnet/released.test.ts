@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { startTestnet } from '../library/library'
+import { startTestnet } from '../library/library.ts'
 import {
   fieldsOf,
   RELEASE_6670D1E3,
@@ -11,9 +11,9 @@ import {
   RELEASE_A177DE3B,
   RELEASE_B312A0F4,
   RELEASE_DE6050D3
-} from '../testing/released'
-import { advance, balances, TESTNET_TEST } from '../testing/testnet'
-import { summarise } from './commandOutput'
+} from '../testing/released.ts'
+import { advance, balances, TESTNET_TEST } from '../testing/testnet.ts'
+import { summarise } from './commandOutput.ts'
 
 async function resume(samples, name, final, folder = 'data') {
   onTestFinished(samples.setClock())

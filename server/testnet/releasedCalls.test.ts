@@ -3,8 +3,8 @@
  * @module-tag slow
  */
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import type { Testnet } from '../library/library'
-import { advance, balances, testnet, TESTNET_TEST } from '../testing/testnet'
+import type { Testnet } from '../library/library.ts'
+import { advance, balances, testnet, TESTNET_TEST } from '../testing/testnet.ts'
 
 /** Calls a method as a JavaScript program can, whatever its declared parameters. */
 const call = (net: Testnet, method: keyof Testnet, ...args: unknown[]): unknown =>

@@ -5,16 +5,24 @@ import { fromHex, utf8 } from '#core/encoding/bytes'
 import { findChannel } from '#core/state/channels'
 import type { App } from '#library/app/types'
 import type { RunningNode } from '#library/runningNode'
-import { domObstacle, fakeTimersObstacle } from '../library/testEnvironment'
-import { warnOfUnknownFields } from '../library/unknownFields'
-import { warnOfUnknownOptions } from '../library/unknownOptions'
-import { AppCopies } from './appCopies'
-import { AttachedNodes } from './attachedNodes'
-import type { Cluster } from './cluster'
-import { describeBlock } from './finalChain'
-import { readAddress, readAmount, readIndices, readInteger, readObject, readPartition, readTimeout } from './settings'
-import { Submitter } from './submitter'
-import { badOption, failOn, stoppedError, TestnetError } from './testnetError'
+import { domObstacle, fakeTimersObstacle } from '../library/testEnvironment.ts'
+import { warnOfUnknownFields } from '../library/unknownFields.ts'
+import { warnOfUnknownOptions } from '../library/unknownOptions.ts'
+import { AppCopies } from './appCopies.ts'
+import { AttachedNodes } from './attachedNodes.ts'
+import type { Cluster } from './cluster.ts'
+import { describeBlock } from './finalChain.ts'
+import {
+  readAddress,
+  readAmount,
+  readIndices,
+  readInteger,
+  readObject,
+  readPartition,
+  readTimeout
+} from './settings.ts'
+import { Submitter } from './submitter.ts'
+import { badOption, failOn, stoppedError, TestnetError } from './testnetError.ts'
 import type {
   Address,
   AttachOptions,
@@ -26,9 +34,9 @@ import type {
   TestnetNode,
   Transfer,
   WaitOptions
-} from './types'
-import type { Validator } from './validator'
-import { Waiters } from './waiters'
+} from './types.ts'
+import type { Validator } from './validator.ts'
+import { Waiters } from './waiters.ts'
 
 /**
  * The longest delay of a message. Slots grow to cover it long before the chain runs out of decided

@@ -3,10 +3,10 @@ import { inspect } from 'node:util'
 import { CONFLICT_RULES } from '#shared/views/room'
 import type { ConflictRule } from '#shared/views/room'
 import { expandHome } from '#platform/server/homePath'
-import { LOG_LEVELS } from '../cli/nodeLog'
-import { warnOfUnknownOptions } from '../library/unknownOptions'
-import { badOption } from './testnetError'
-import type { TestnetOptions } from './types'
+import { LOG_LEVELS } from '../cli/nodeLog.ts'
+import { warnOfUnknownOptions } from '../library/unknownOptions.ts'
+import { badOption } from './testnetError.ts'
+import type { TestnetOptions } from './types.ts'
 
 /** The most validators. They share one thread, and their traffic grows quadratically. */
 const MAX_TESTNET_NODES = 32

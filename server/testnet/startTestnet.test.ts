@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { FAMILIES } from '#core/families/registry'
-import { startNode, startTestnet } from '../library/library'
-import type { TestnetOptions } from '../library/library'
-import { advance, balances, testnet, TESTNET_TEST } from '../testing/testnet'
+import { startNode, startTestnet } from '../library/library.ts'
+import type { TestnetOptions } from '../library/library.ts'
+import { advance, balances, testnet, TESTNET_TEST } from '../testing/testnet.ts'
 
 describe('startTestnet', TESTNET_TEST, () => {
   it('runs side by side, with keys from the seed and validators that vote from block 1', async () => {

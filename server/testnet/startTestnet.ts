@@ -1,14 +1,14 @@
 /** Starts the parts of a testnet in order, and stops them again if any fails. */
-import { StartError } from '../cli/startError'
-import { runtimeObstacle } from '../library/otherRuntimes'
-import { domObstacle, fakeTimersObstacle } from '../library/testEnvironment'
-import { lockChain, planChain, writeManifest } from './chainPlan'
-import { Cluster } from './cluster'
-import { openGateway } from './gateway'
-import { RunningTestnet } from './runningTestnet'
-import { readOptions } from './settings'
-import { failOn, TestnetError } from './testnetError'
-import type { Testnet, TestnetOptions } from './types'
+import { StartError } from '../cli/startError.ts'
+import { runtimeObstacle } from '../library/otherRuntimes.ts'
+import { domObstacle, fakeTimersObstacle } from '../library/testEnvironment.ts'
+import { lockChain, planChain, writeManifest } from './chainPlan.ts'
+import { Cluster } from './cluster.ts'
+import { openGateway } from './gateway.ts'
+import { RunningTestnet } from './runningTestnet.ts'
+import { readOptions } from './settings.ts'
+import { failOn, TestnetError } from './testnetError.ts'
+import type { Testnet, TestnetOptions } from './types.ts'
 
 /** The shortest default timeout, in ms. A healthy testnet on a busy machine needs far less. */
 const MIN_DEFAULT_TIMEOUT_MS = 30_000

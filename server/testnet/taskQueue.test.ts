@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { TaskQueue } from './taskQueue'
+import { TaskQueue } from './taskQueue.ts'
 
 it("a testnet's clock pauses while a task is overdue, and then catches up", async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'], now: 0 })

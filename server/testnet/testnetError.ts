@@ -1,7 +1,7 @@
 import type { FailureCode } from '#shared/failureCodes'
-import { StartError } from '../cli/startError'
-import type { Obstacle } from '../library/testEnvironment'
-import type { TestnetFailure } from './types'
+import { StartError } from '../cli/startError.ts'
+import type { Obstacle } from '../library/testEnvironment.ts'
+import type { TestnetFailure } from './types.ts'
 
 /** An expected failure. It is a `StartError`, so the command prints it without a stack trace. */
 export class TestnetError extends StartError implements TestnetFailure {

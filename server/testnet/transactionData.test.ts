@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, it } from 'vitest'
-import { testnet, TESTNET_TEST } from '../testing/testnet'
+import { testnet, TESTNET_TEST } from '../testing/testnet.ts'
 
 it('shows the fields of a transfer in its receipt, its look-up and its block', TESTNET_TEST, async () => {
   const net = await testnet({ nodes: 1 })

@@ -1,8 +1,8 @@
 /** @module-tag slow */
 import { describe, expect, it, vi } from 'vitest'
 import { MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS } from '#core/limits'
-import { signTransaction } from '../library/library'
-import { advance, balances, testnet, TESTNET_TEST } from '../testing/testnet'
+import { signTransaction } from '../library/library.ts'
+import { advance, balances, testnet, TESTNET_TEST } from '../testing/testnet.ts'
 
 describe("a testnet's transactions", TESTNET_TEST, () => {
   it.each([1, 4])('numbers more concurrent transfers than a mempool holds, with %i nodes', async nodes => {

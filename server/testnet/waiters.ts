@@ -1,5 +1,5 @@
 /** The calls that are waiting for the testnet, each with a timeout. */
-import { stoppedError, TestnetError } from './testnetError'
+import { stoppedError, TestnetError } from './testnetError.ts'
 
 /** The most calls that may wait at once, transactions included. */
 const MAX_TESTNET_CALLS = 100_000

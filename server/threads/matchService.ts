@@ -3,7 +3,7 @@ import { parentPort } from 'node:worker_threads'
 import type { SeedJob, SeedResult } from '#shared/match/match'
 import { MATCH_TIME_LIMIT_MS } from '#shared/match/rules'
 import { playSeed } from '#sim/match/match'
-import { openScripts } from './scriptThread'
+import { openScripts } from './scriptThread.ts'
 
 export type MatchNote = { type: 'turn' } | { type: 'done'; result: SeedResult }
 

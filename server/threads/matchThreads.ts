@@ -5,8 +5,8 @@ import { Worker } from 'node:worker_threads'
 import { MATCH_TIME_LIMIT_MS } from '#shared/match/rules'
 import type { Lane } from '#shared/match/runMatch'
 import { playSeed } from '#sim/match/match'
-import type { MatchNote } from './matchService'
-import { openScripts } from './scriptThread'
+import type { MatchNote } from './matchService.ts'
+import { openScripts } from './scriptThread.ts'
 
 export interface MatchThreads extends AsyncDisposable {
   readonly lanes: readonly Lane[]

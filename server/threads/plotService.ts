@@ -6,8 +6,8 @@ import { plotFolderName } from '#node/plots/plotStorage'
 import { PlotService } from '#node/runtime/plots/plotService'
 import { yieldToEventLoop } from '#platform/yieldToEventLoop'
 import { openPlotFolder } from '#platform/server/plotFolder'
-import { startPlotThread } from './plotThread'
-import type { PlotThreadData } from './plotThread'
+import { startPlotThread } from './plotThread.ts'
+import type { PlotThreadData } from './plotThread.ts'
 
 const { folder, port } = workerData as PlotThreadData
 const folderOf = (owner: Uint8Array) => openPlotFolder(join(folder, plotFolderName(owner)))

@@ -7,7 +7,7 @@ import { plotSeedAt } from '#agent/plotting'
 import { plotRoot } from '#core/families/spacetime/plot'
 import { toHex } from '#core/encoding/bytes'
 import { plotFolderName } from '#node/plots/plotStorage'
-import { openServerPlots, startPlotThread } from './plotThread'
+import { openServerPlots, startPlotThread } from './plotThread.ts'
 import { PAGE_FUNCTION } from '#core/plots/leafFunctions'
 
 const owner = new Uint8Array(32).fill(7)

@@ -5,9 +5,9 @@ import { messageOf } from '#shared/text/errorMessage'
 import type { ClassMessage } from '#shared/classroom/classCall'
 import type { Hex } from '#shared/hex'
 import { StoreError } from '#node/ports'
-import { SimulatedStudent } from '../classroom/simulated/simulatedStudent'
-import { StartQueue } from '../classroom/simulated/startQueue'
-import type { FromThread, StudentRoom, StudentUpdate, ToThread } from '../classroom/simulated/threadMessages'
+import { SimulatedStudent } from '../classroom/simulated/simulatedStudent.ts'
+import { StartQueue } from '../classroom/simulated/startQueue.ts'
+import type { FromThread, StudentRoom, StudentUpdate, ToThread } from '../classroom/simulated/threadMessages.ts'
 
 type StartOrder = Extract<ToThread, { kind: 'add' | 'practise' | 'recall' }>
 

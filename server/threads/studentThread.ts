@@ -3,7 +3,7 @@
  * the HTTP server and the relay.
  */
 import { Worker } from 'node:worker_threads'
-import type { FromThread, StudentRoom, ToThread } from '../classroom/simulated/threadMessages'
+import type { FromThread, StudentRoom, ToThread } from '../classroom/simulated/threadMessages.ts'
 
 export interface StudentThread {
   post(message: ToThread): void

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { PERSONALITIES, personalityOf } from '#core/opinions/personalities'
 import type { PersonalityType } from '#core/opinions/personalities'
-import { compatibility, MIN_ALLY_INFLUENCE, suggestAllies, MAX_SUGGESTIONS, termsFor } from './allies'
-import type { Candidate } from './allies'
+import { compatibility, MIN_ALLY_INFLUENCE, suggestAllies, MAX_SUGGESTIONS, termsFor } from './allies.ts'
+import type { Candidate } from './allies.ts'
 
 const key = (n: number) => n.toString(16).padStart(64, '0')
 const candidate = (n: number, type: PersonalityType, change: Partial<Candidate> = {}): Candidate => ({

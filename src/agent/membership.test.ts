@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { AGENT_INACTIVE, AGENT_INVITED, AGENT_LEFT, AGENT_MAINTENANCE, AGENT_PENALISED } from '#core/schema'
-import { heartbeatIntervalBlocks, membershipIntent } from './membership'
-import type { MembershipView } from './membership'
+import { heartbeatIntervalBlocks, membershipIntent } from './membership.ts'
+import type { MembershipView } from './membership.ts'
 import { agentRecord } from '#core/testing/agents'
 
 const record = agentRecord(new Uint8Array(32), { nonce: 1, registeredAt: 1, lastHeartbeat: 10 })

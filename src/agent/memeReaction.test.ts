@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { PERSONALITIES, PERSONALITY_TYPES, personalityOf } from '#core/opinions/personalities'
-import { memeAppeal, reactionTo, reasonFor, MEME_PREFERENCES } from './memeReaction'
-import type { MemeFacts } from './memeReaction'
+import { memeAppeal, reactionTo, reasonFor, MEME_PREFERENCES } from './memeReaction.ts'
+import type { MemeFacts } from './memeReaction.ts'
 
 const permille = fc.integer({ min: 0, max: 1000 })
 const facts = fc.record({

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { AGENT_LEFT, AGENT_PENALISED } from '#core/schema'
 import { plotRoot } from '#core/families/spacetime/plot'
-import { AUTO_PLOT_LEAVES, plotIntent, plotSeedAt } from './plotting'
-import type { PlottingView } from './plotting'
+import { AUTO_PLOT_LEAVES, plotIntent, plotSeedAt } from './plotting.ts'
+import type { PlottingView } from './plotting.ts'
 import { agentRecord } from '#core/testing/agents'
 
 const record = agentRecord(new Uint8Array(32).fill(1), { nonce: 1, registeredAt: 1, lastHeartbeat: 10 })

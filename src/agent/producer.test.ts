@@ -1,10 +1,10 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { personalityOf } from '#core/opinions/personalities'
-import { DEFAULT_CONFIG } from './config/config'
-import { NEVER, orderTransactions, earliestProductionTime, selectionFor, effectivePersonality } from './producer'
-import { ORDERINGS } from './script/decision'
-import type { Decision } from './script/decision'
+import { DEFAULT_CONFIG } from './config/config.ts'
+import { NEVER, orderTransactions, earliestProductionTime, selectionFor, effectivePersonality } from './producer.ts'
+import { ORDERINGS } from './script/decision.ts'
+import type { Decision } from './script/decision.ts'
 
 const DECISION: Decision = {
   produce: true,

@@ -4,8 +4,8 @@
  * are valid is decided elsewhere, by the consensus rules.
  */
 import type { Personality } from '#core/opinions/personalities'
-import type { ProducerConfig } from './config/config'
-import type { Decision, Ordering } from './script/decision'
+import type { ProducerConfig } from './config/config.ts'
+import type { Decision, Ordering } from './script/decision.ts'
 
 /**
  * A production time that never arrives. It means that the agent must not build a block on the

@@ -12,26 +12,26 @@ import './ui/safeArea.css'
 import { mount } from 'svelte'
 import { workerBackend } from '#shared/workers/client'
 import App from './App.svelte'
-import { isSavingData, registerOfflineWorker } from './offline/registration'
-import { createBootstrap, fetchRoomHeight, NO_SERVER } from './session/bootstrap'
-import { declaredServer, wasServedToClass } from './session/declaredServer'
-import { showUncaughtErrors } from './shell/errorNotice'
-import { showServerWaits } from './shell/serverWaitNotice'
-import { createConsoleApi, type QuorumbleConsole } from './session/consoleApi'
-import { supportPrinting } from './shell/printing'
-import { repairHash } from './session/navigation/repairHash'
-import { takeNewAgentMark } from './session/navigation/newAgentLink'
-import { parseRoute } from './session/navigation/routes'
-import type { ClassPresence } from './session/environment'
-import { takeInvitation } from './session/offeredCode.svelte'
-import { openClass } from './session/openClass.svelte'
-import { openRtcWire } from './session/rtcWire'
-import { suspendsHiddenPages } from './session/node/hiddenPages'
-import { Session } from './session/session.svelte'
-import { browserStorage } from './session/browserStorage'
-import { Settings } from './session/settings.svelte'
-import { rulesFromQuery, seedFromQuery } from './session/simulation/simState.svelte'
-import { ignoreRepeatedPresses } from './ui/repeatedPresses'
+import { isSavingData, registerOfflineWorker } from './offline/registration.ts'
+import { createBootstrap, fetchRoomHeight, NO_SERVER } from './session/bootstrap.ts'
+import { declaredServer, wasServedToClass } from './session/declaredServer.ts'
+import { showUncaughtErrors } from './shell/errorNotice.ts'
+import { showServerWaits } from './shell/serverWaitNotice.ts'
+import { createConsoleApi, type QuorumbleConsole } from './session/consoleApi.ts'
+import { supportPrinting } from './shell/printing.ts'
+import { repairHash } from './session/navigation/repairHash.ts'
+import { takeNewAgentMark } from './session/navigation/newAgentLink.ts'
+import { parseRoute } from './session/navigation/routes.ts'
+import type { ClassPresence } from './session/environment.ts'
+import { takeInvitation } from './session/offeredCode.svelte.ts'
+import { openClass } from './session/openClass.svelte.ts'
+import { openRtcWire } from './session/rtcWire.ts'
+import { suspendsHiddenPages } from './session/node/hiddenPages.ts'
+import { Session } from './session/session.svelte.ts'
+import { browserStorage } from './session/browserStorage.ts'
+import { Settings } from './session/settings.svelte.ts'
+import { rulesFromQuery, seedFromQuery } from './session/simulation/simState.svelte.ts'
+import { ignoreRepeatedPresses } from './ui/repeatedPresses.ts'
 
 declare global {
   interface Window {
@@ -45,12 +45,12 @@ function isSmallDevice(): boolean {
 }
 
 async function askForOwnClass(): Promise<string | null> {
-  const { findOwnClass } = await import('./class/joining/findClass')
+  const { findOwnClass } = await import('./class/joining/findClass.ts')
   return findOwnClass()
 }
 
 async function askForClass(): Promise<ClassPresence> {
-  const { classPresence } = await import('./class/joining/lookForClass')
+  const { classPresence } = await import('./class/joining/lookForClass.ts')
   return classPresence()
 }
 
@@ -77,7 +77,7 @@ const session = new Session({
   requestPersistence:
     'storage' in navigator && 'persist' in navigator.storage ? () => navigator.storage.persist() : null,
   settings,
-  programs: async () => new (await import('./session/node/agentPrograms')).AgentPrograms(storage),
+  programs: async () => new (await import('./session/node/agentPrograms.ts')).AgentPrograms(storage),
   isSmallDevice: isSmallDevice(),
   suspendsHiddenPages: suspendsHiddenPages(navigator),
   findClass: () => askForOwnClass().catch(() => null),
@@ -118,7 +118,7 @@ function start(simulate: () => Promise<void>): void {
   hasStarted = true
   registerOfflineWorker()
   if (!isClassPage) void (resumesNode ? session.tab.joinAgain(mayBeNewAgent) : simulate())
-  void import('./shell/browserTranslation').then(({ supportBrowserTranslation }) =>
+  void import('./shell/browserTranslation.ts').then(({ supportBrowserTranslation }) =>
     supportBrowserTranslation(document.body, () =>
       [...session.node.agents, ...session.sim.agents].map(({ name }) => name)
     )
@@ -135,7 +135,7 @@ function startAfterPaint(simulate: () => Promise<void> = () => session.simulatio
 }
 
 async function openOnJoinForm(): Promise<void> {
-  const arrival = import('./class/joining/classArrival.svelte').then(
+  const arrival = import('./class/joining/classArrival.svelte.ts').then(
     async ({ lookForClass, simulateWhenShown }) => lookForClass().then(() => simulateWhenShown),
     () => null
   )

@@ -7,9 +7,9 @@
  */
 import { createSubscriber } from 'svelte/reactivity'
 import { LOAD_FAILURE_EVENT } from '#shared/workers/client'
-import { pageLoadText } from './i18n/shell/pageLoad'
-import { fetchWithRetry } from './shell/fetchWithRetry'
-import { LOAD_RETRY_EVENT, whenServerReturns } from './session/serverReturn'
+import { pageLoadText } from './i18n/shell/pageLoad.ts'
+import { fetchWithRetry } from './shell/fetchWithRetry.ts'
+import { LOAD_RETRY_EVENT, whenServerReturns } from './session/serverReturn.ts'
 
 /** Files that are loaded or loading, by URL. A failed file is removed, so it is tried again. */
 const files = new Map<string, Promise<void>>()

@@ -1,9 +1,9 @@
 import * as v from 'valibot'
 import { describe, expect, it } from 'vitest'
 import { ClassFrames } from '#shared/classroom/classReplies'
-import { BoardExcerpts } from './boardExcerpts'
-import { MAX_LEADERS } from './campaignLog'
-import { ClassState } from './classState'
+import { BoardExcerpts } from './boardExcerpts.ts'
+import { MAX_LEADERS } from './campaignLog.ts'
+import { ClassState } from './classState.ts'
 
 const key = n => n.toString(16).padStart(64, '0')
 const keysUpTo = last => Array.from({ length: last + 1 }, (_, n) => key(n))

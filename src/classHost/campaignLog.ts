@@ -3,7 +3,7 @@ import type { Campaign, Candidate, ClassStudent, Favourite } from '#shared/class
 import type { Hex } from '#shared/hex'
 import { isQuorum } from '#core/state/worldState'
 import type { TicketDraw, VerifiedBlock, Weights } from '#node/views/finalityView'
-import { totalWeight } from './roomSnapshot'
+import { totalWeight } from './roomSnapshot.ts'
 
 /** The most candidates on the board. More cannot be read from the back of a room. */
 export const MAX_LEADERS = 14

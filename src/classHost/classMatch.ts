@@ -12,8 +12,8 @@ import { MAX_ENTRANTS } from '#shared/contest/contest'
 import type { Hex } from '#shared/hex'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
-import type { Roster } from './roster'
-import type { SavedClassMatch, SavedEntry } from './savedClassMatch'
+import type { Roster } from './roster.ts'
+import type { SavedClassMatch, SavedEntry } from './savedClassMatch.ts'
 
 /** The highest first seed that is drawn. The round's other seeds then stay within those of `quorumble try`. */
 const MAX_FIRST_SEED = 999_999_000

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { ClassState } from './classState'
-import { FrameLog } from './frameLog'
-import { parseClassRecord } from './runtime/classRecord'
-import { MAX_STUDENTS } from './roster'
+import { ClassState } from './classState.ts'
+import { FrameLog } from './frameLog.ts'
+import { parseClassRecord } from './runtime/classRecord.ts'
+import { MAX_STUDENTS } from './roster.ts'
 
 const key = n => n.toString(16).padStart(64, '0')
 const SERVER = key(0)

@@ -10,10 +10,10 @@ import { readinessOf } from '#core/classroom/readiness'
 import { committeeTurns } from '#core/consensus/committeeTurns'
 import { cachedHex } from '#core/encoding/bytes'
 import { Hall } from '#core/testing/hall'
-import { BoardExcerpts } from './boardExcerpts'
-import { ClassState } from './classState'
-import { FrameLog } from './frameLog'
-import type { RoomSnapshot } from './roomSnapshot'
+import { BoardExcerpts } from './boardExcerpts.ts'
+import { ClassState } from './classState.ts'
+import { FrameLog } from './frameLog.ts'
+import type { RoomSnapshot } from './roomSnapshot.ts'
 
 const STUDENTS = 300
 const BLOCK_MS = 2000

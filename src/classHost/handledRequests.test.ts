@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { LessonSteps } from './handledRequests'
+import { LessonSteps } from './handledRequests.ts'
 
 it('refuses a rewind that a step has overtaken, but not a step that a rewind has overtaken', () => {
   const steps = new LessonSteps()

@@ -15,9 +15,9 @@ import type { AskedSummary } from '#shared/classroom/group'
 import type { Hex } from '#shared/hex'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
-import { checkQuestion, isSameQuestion } from './preparedQuestions'
-import type { Roster } from './roster'
-import type { SavedClass } from './savedClass'
+import { checkQuestion, isSameQuestion } from './preparedQuestions.ts'
+import type { Roster } from './roster.ts'
+import type { SavedClass } from './savedClass.ts'
 
 const UNKNOWN_QUESTION = fail('unknown-question', 'this lesson has no such question')
 

@@ -6,9 +6,9 @@ import type { Hex } from '#shared/hex'
 import { parseJson } from '#shared/parse'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
-import type { ClassMatch } from './classMatch'
-import { MAX_STUDENTS } from './roster'
-import { Uploads } from './uploads'
+import type { ClassMatch } from './classMatch.ts'
+import { MAX_STUDENTS } from './roster.ts'
+import { Uploads } from './uploads.ts'
 
 /** The most characters of a student's request. The longest entry fits, even if JSON escapes every character. */
 const MAX_HAND_IN_LENGTH = 300_000

@@ -3,7 +3,7 @@
  * never went away, and either cannot admit them again or drops them again. At worst it pauses for lack of their votes.
  */
 import type { Hex } from '#shared/hex'
-import type { RoomSnapshot } from './roomSnapshot'
+import type { RoomSnapshot } from './roomSnapshot.ts'
 
 /** An absence or an experiment explains a drop for this long afterwards, because the room takes time to react. */
 const EXCUSED_MS = 30_000

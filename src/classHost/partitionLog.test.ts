@@ -5,8 +5,8 @@ import { toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
 import { Certificate, Header, VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
 import { signerAt } from '#core/testing/network'
-import { FinalBlockLog } from './finalBlockLog'
-import { PartitionLog } from './partitionLog'
+import { FinalBlockLog } from './finalBlockLog.ts'
+import { PartitionLog } from './partitionLog.ts'
 
 const NETWORK = new Uint8Array(32).fill(7)
 const SETTLED_AT = 1000

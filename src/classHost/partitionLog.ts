@@ -19,11 +19,11 @@ import type { Schema } from '#core/encoding/codec'
 import { Certificate, Header, VOTE_FINALISE } from '#core/schema'
 import { isQuorum } from '#core/state/worldState'
 import type { VerifiedBlock, Weights } from '#node/views/finalityView'
-import { classBlockOf } from './finalBlockLog'
-import type { FinalBlockLog } from './finalBlockLog'
-import { totalWeight } from './roomSnapshot'
-import type { RoomSnapshot } from './roomSnapshot'
-import { MAX_REPORTED_BLOCKS } from './studentReport'
+import { classBlockOf } from './finalBlockLog.ts'
+import type { FinalBlockLog } from './finalBlockLog.ts'
+import { totalWeight } from './roomSnapshot.ts'
+import type { RoomSnapshot } from './roomSnapshot.ts'
+import { MAX_REPORTED_BLOCKS } from './studentReport.ts'
 
 /** The maximum number of final blocks that are kept for each half. */
 const MAX_FINAL_BLOCKS = 64

@@ -6,10 +6,10 @@ import type { ClassUpdate, ReturnRequest } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
 import { fail } from '#core/result'
 import type { Result } from '#core/result'
-import { MAX_STUDENTS } from './roster'
-import type { Roster } from './roster'
-import type { SavedClass } from './savedClass'
-import { isNamesakeOf } from './typedName'
+import { MAX_STUDENTS } from './roster.ts'
+import type { Roster } from './roster.ts'
+import type { SavedClass } from './savedClass.ts'
+import { isNamesakeOf } from './typedName.ts'
 
 /** Every member can have one, and as many pages again that the class has not admitted. */
 const MAX_REQUESTS = 2 * MAX_STUDENTS

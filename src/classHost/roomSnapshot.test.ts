@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { roomSnapshotOf, votesToResume } from './roomSnapshot'
+import { roomSnapshotOf, votesToResume } from './roomSnapshot.ts'
 
 it.each([
   ['anchored', 32, 0],

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { defaultName } from '#agent/names'
 import { fromHex } from '#core/encoding/bytes'
 import { faceOf, facesOf } from '#shared/social/faces'
-import { MAX_GROUP, MAX_STUDENTS, NODE_START_MS, Roster } from './roster'
+import { MAX_GROUP, MAX_STUDENTS, NODE_START_MS, Roster } from './roster.ts'
 
 const key = (n: number): string => n.toString(16).padStart(64, '0')
 const keys = (from: number, count: number): string[] => Array.from({ length: count }, (_, i) => key(from + i))

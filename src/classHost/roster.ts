@@ -21,10 +21,10 @@ import { fromHex } from '#core/encoding/bytes'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 import { checkDisplayName } from '#core/text/displayName'
-import { FormerKeys } from './formerKeys'
-import type { MergedEntry, SavedClass } from './savedClass'
-import { isNamesakeOf, uniqueTypedName } from './typedName'
-import type { TypedName } from './typedName'
+import { FormerKeys } from './formerKeys.ts'
+import type { MergedEntry, SavedClass } from './savedClass.ts'
+import { isNamesakeOf, uniqueTypedName } from './typedName.ts'
+import type { TypedName } from './typedName.ts'
 
 /**
  * A lesson admits new students until it has this many: a lecture hall of 300, and room for those who rejoin as a

@@ -2,8 +2,8 @@
 import type { TeacherCommand } from '#shared/classroom/classroom'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
-import type { ReturnRequests } from './returnRequests'
-import type { Roster } from './roster'
+import type { ReturnRequests } from './returnRequests.ts'
+import type { Roster } from './roster.ts'
 
 export function executeRosterCommand(
   { returns, roster }: { roster: Roster; returns: ReturnRequests },

@@ -6,7 +6,7 @@ import * as v from 'valibot'
 import { AnsweredQuestionSchema, AskedQuestion } from '#shared/classroom/classQuestions'
 import type { Hex } from '#shared/hex'
 import { Integer } from '#shared/parse'
-import { FormerKeys, MAX_FORMER_KEYS } from './formerKeys'
+import { FormerKeys, MAX_FORMER_KEYS } from './formerKeys.ts'
 
 const Name = v.nullable(v.string())
 const Flag = v.optional(v.boolean())

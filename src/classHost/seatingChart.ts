@@ -5,7 +5,7 @@
 import type { ClassCommittee, ClassStudent } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
 import { STANDBY_MEMBERS } from '#core/limits'
-import type { RoomSnapshot } from './roomSnapshot'
+import type { RoomSnapshot } from './roomSnapshot.ts'
 
 /**
  * The number of changes of seat for which the board names the newcomer, which covers those who are

@@ -5,7 +5,7 @@
 import type { OwnLesson, TermResults } from '#shared/classroom/group'
 import type { PastClass } from '#shared/classroom/pastClass'
 import type { Hex } from '#shared/hex'
-import type { Roster } from './roster'
+import type { Roster } from './roster.ts'
 
 type Student = PastClass['students'][number]
 

@@ -3,8 +3,8 @@ import type { ClassTally } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
 import { quorumWeight } from '#core/state/worldState'
 import type { VerifiedBlock } from '#node/views/finalityView'
-import { totalWeight } from './roomSnapshot'
-import type { RoomSnapshot } from './roomSnapshot'
+import { totalWeight } from './roomSnapshot.ts'
+import type { RoomSnapshot } from './roomSnapshot.ts'
 
 /** A block is overdue this long after it was due. One skipped proposer delays it by less. */
 const OVERDUE_MS = 3000

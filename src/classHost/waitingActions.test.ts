@@ -5,7 +5,7 @@ import type { ClassBoard } from '#shared/classroom/classroom'
 import { MAX_HALF_ACTIONS, MAX_HALF_ACTIONS_LENGTH, MAX_REPORTED_ACTIONS } from '#shared/classroom/halfActions'
 import type { ReportedAction } from '#shared/classroom/halfActions'
 import { parse } from '#shared/parse'
-import { WaitingActions } from './waitingActions'
+import { WaitingActions } from './waitingActions.ts'
 
 const APP = EXAMPLE_APPS[0]!
 const action = (text = '1'): ReportedAction => ({ channel: 'wall', text })

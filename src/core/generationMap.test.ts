@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { GenerationMap } from './generationMap'
+import { GenerationMap } from './generationMap.ts'
 
 describe('GenerationMap', () => {
   it(

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { IndexedHeap } from './indexedHeap'
+import { IndexedHeap } from './indexedHeap.ts'
 
 it('always has the smallest value on top, whichever keys are set or deleted', async () => {
   const step = fc.tuple(fc.nat({ max: 30 }), fc.option(fc.nat({ max: 50 }), { freq: 3 }))

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { defaultName, nameAt } from '#agent/names'
-import { utf8 } from './encoding/bytes'
-import { MAX_NAME_BYTES } from './limits'
-import { checkName, nameFromBytes, nameToBytes } from './names'
-import { TYPED_TEXT } from './testing/typedText'
+import { utf8 } from './encoding/bytes.ts'
+import { MAX_NAME_BYTES } from './limits.ts'
+import { checkName, nameFromBytes, nameToBytes } from './names.ts'
+import { TYPED_TEXT } from './testing/typedText.ts'
 
 /**
  * Asserts that the text is either rejected as `bad-name` or accepted as a name that round-trips.

@@ -3,10 +3,10 @@
  * with zeros to fill one SSZ leaf. Control characters, direction overrides and invisible characters
  * are rejected, because names are displayed next to those of other users.
  */
-import { fromUtf8, utf8 } from './encoding/bytes'
-import { MAX_NAME_BYTES } from './limits'
-import { fail, ok } from './result'
-import type { Result } from './result'
+import { fromUtf8, utf8 } from './encoding/bytes.ts'
+import { MAX_NAME_BYTES } from './limits.ts'
+import { fail, ok } from './result.ts'
+import type { Result } from './result.ts'
 
 const FORBIDDEN = /[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Zl}\p{Zp}]/u
 

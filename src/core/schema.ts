@@ -61,7 +61,7 @@ import {
   MAX_VALIDATORS,
   RECENT_HASHES,
   SKETCH_BYTES
-} from './limits'
+} from './limits.ts'
 import {
   ByteListType,
   ByteVectorType,
@@ -72,8 +72,8 @@ import {
   RecordType,
   UintBigintType,
   UintNumberType
-} from './encoding/ssz'
-import type { ValueOf } from './encoding/ssz'
+} from './encoding/ssz.ts'
+import type { ValueOf } from './encoding/ssz.ts'
 
 const Bytes20 = new ByteVectorType(20)
 export const Bytes32 = new ByteVectorType(32)

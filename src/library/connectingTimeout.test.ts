@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { ConnectionView } from '#shared/views/status'
-import { MAX_CONNECTING_MS, startConnectingTimeout } from './connectingTimeout'
+import { MAX_CONNECTING_MS, startConnectingTimeout } from './connectingTimeout.ts'
 
 beforeEach(() => void vi.useFakeTimers({ now: 0 }))
 afterEach(() => void vi.useRealTimers())

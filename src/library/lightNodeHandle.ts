@@ -1,14 +1,14 @@
 /** Wraps a light node in the library's public interface. */
 import type { ApiFailure } from '#shared/apiResult'
 import type { FinalHead } from '#shared/views/light'
-import { errorOf } from './failures'
-import { NodeListeners } from './nodeListeners'
-import type { HandleHost, LightNodeSource } from './nodeSource'
-import type { Outbox, OutboxOptions } from './outbox/outbox'
-import { unlessRoomIsLost } from './roomLoss'
-import type { RunningLightNode } from './runningLightNode'
-import type { RunningNode } from './runningNode'
-import { sharedMethods } from './sharedMethods'
+import { errorOf } from './failures.ts'
+import { NodeListeners } from './nodeListeners.ts'
+import type { HandleHost, LightNodeSource } from './nodeSource.ts'
+import type { Outbox, OutboxOptions } from './outbox/outbox.ts'
+import { unlessRoomIsLost } from './roomLoss.ts'
+import type { RunningLightNode } from './runningLightNode.ts'
+import type { RunningNode } from './runningNode.ts'
+import { sharedMethods } from './sharedMethods.ts'
 
 const needsFullNode = (cause: string, alternative = ''): ApiFailure => ({
   ok: false,

@@ -1,8 +1,8 @@
 /** The subscriptions and waits of one node. They continue when the node restarts. */
 import type { Status } from '#shared/views/status'
 import type { Update } from '#shared/views/update'
-import { describeError, errorOf, STOPPED } from './failures'
-import type { NodeFeed } from './nodeSource'
+import { describeError, errorOf, STOPPED } from './failures.ts'
+import type { NodeFeed } from './nodeSource.ts'
 
 /** The node derives its next list of agents from this one, so a listener that sorts it must get a copy. */
 function withOwnAgents(update: Update): Update {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { checkNodeOptions } from './nodeOptions'
+import { checkNodeOptions } from './nodeOptions.ts'
 
 const join = 'http://127.0.0.1:8080'
 

@@ -1,6 +1,6 @@
 /** Checks the types of the options of `startNode`, which a program without types can get wrong. */
 import type { ApiFailure } from '#shared/apiResult'
-import { badOption } from './failures'
+import { badOption } from './failures.ts'
 
 const SERVER_ADDRESS = 'the address of a server, such as "http://127.0.0.1:8080", or an invitation link'
 

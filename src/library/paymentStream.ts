@@ -2,11 +2,11 @@
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { Payment, PaymentPage } from '#shared/chain/lookups'
 import type { Status } from '#shared/views/status'
-import { badOption, errorOf } from './failures'
-import type { NodeListeners } from './nodeListeners'
-import type { NodeCalls, NodeFeed } from './nodeSource'
-import type { PaymentOptions } from './runningNode'
-import { waitFor, waitUntilCurrent } from './waits'
+import { badOption, errorOf } from './failures.ts'
+import type { NodeListeners } from './nodeListeners.ts'
+import type { NodeCalls, NodeFeed } from './nodeSource.ts'
+import type { PaymentOptions } from './runningNode.ts'
+import { waitFor, waitUntilCurrent } from './waits.ts'
 
 /** How often in a row a connected node may fail to get the blocks. A server's store can lag behind its chain. */
 const MAX_ATTEMPTS = 4

@@ -2,9 +2,9 @@
 import type { ApiFailure } from '#shared/apiResult'
 import type { Status } from '#shared/views/status'
 import type { Update } from '#shared/views/update'
-import { errorOf } from './failures'
-import type { NodeListeners } from './nodeListeners'
-import type { NodeFeed } from './nodeSource'
+import { errorOf } from './failures.ts'
+import type { NodeListeners } from './nodeListeners.ts'
+import type { NodeFeed } from './nodeSource.ts'
 
 const NEWER_RULES = 'The room has switched to rules that this version does not support. Upgrade Quorumble.'
 

@@ -1,7 +1,7 @@
 /** The public interface of a running light node. */
 import type { ApiResult } from '#shared/apiResult'
 import type { FinalHead } from '#shared/views/light'
-import type { SharedNode } from './runningNode'
+import type { SharedNode } from './runningNode.ts'
 
 /**
  * A node that stores no blocks and never votes. It verifies the validators' signatures on each final

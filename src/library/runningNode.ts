@@ -16,8 +16,8 @@ import type { SpaceView, SpaceCommand } from '#shared/space'
 import type { BlockDetail } from '#shared/views/chain'
 import type { Status } from '#shared/views/status'
 import type { Update } from '#shared/views/update'
-import type { App, AppOptions } from './app/types'
-import type { Abortable, NodeWaitOptions } from './waitOptions'
+import type { App, AppOptions } from './app/types.ts'
+import type { Abortable, NodeWaitOptions } from './waitOptions.ts'
 
 export type { NodeWaitOptions }
 

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { StateMachine } from './app/stateMachine'
-import { sha256 } from './sha256'
+import { StateMachine } from './app/stateMachine.ts'
+import { sha256 } from './sha256.ts'
 
 const reference = data => createHash('sha256').update(data).digest('hex')
 

@@ -1,6 +1,6 @@
 import { sha256 as digest } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
-import { badOption, errorOf } from './failures'
+import { badOption, errorOf } from './failures.ts'
 
 /**
  * Returns the SHA-256 of bytes, or of a text in UTF-8, as 64 hex digits. Unlike `crypto.subtle`, it is

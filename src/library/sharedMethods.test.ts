@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Status } from '#shared/views/status'
 import type { Update } from '#shared/views/update'
-import { NodeListeners } from './nodeListeners'
-import type { NodeCalls, NodeFeed } from './nodeSource'
-import { sharedMethods } from './sharedMethods'
+import { NodeListeners } from './nodeListeners.ts'
+import type { NodeCalls, NodeFeed } from './nodeSource.ts'
+import { sharedMethods } from './sharedMethods.ts'
 
 const KEY = 'ab'.repeat(32)
 const CONNECTED = { state: 'connected', message: '' } as const

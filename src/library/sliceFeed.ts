@@ -2,7 +2,7 @@
 import type { OwnTransaction } from '#shared/chain/lookups'
 import type { Status } from '#shared/views/status'
 import type { Update } from '#shared/views/update'
-import type { NodeFeed } from './nodeSource'
+import type { NodeFeed } from './nodeSource.ts'
 
 export type Slices = Update['slices']
 type Listener = (update: Update) => void | Promise<void>

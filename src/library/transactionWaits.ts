@@ -6,12 +6,12 @@ import type { ApiResult } from '#shared/apiResult'
 import type { FinalTransaction, TransactionStatus } from '#shared/chain/lookups'
 import type { Status } from '#shared/views/status'
 import type { Update } from '#shared/views/update'
-import { STOPPED } from './failures'
-import type { NodeListeners } from './nodeListeners'
-import type { NodeFeed } from './nodeSource'
-import { checkpointFailure, roomLoss } from './roomLoss'
-import type { NodeWaitOptions } from './runningNode'
-import { withDeadline } from './waits'
+import { STOPPED } from './failures.ts'
+import type { NodeListeners } from './nodeListeners.ts'
+import type { NodeFeed } from './nodeSource.ts'
+import { checkpointFailure, roomLoss } from './roomLoss.ts'
+import type { NodeWaitOptions } from './runningNode.ts'
+import { withDeadline } from './waits.ts'
 
 /** For how many final blocks a full node waits to hear of a transaction that was sent through another node. */
 const UNKNOWN_TRANSACTION_BLOCKS = 3

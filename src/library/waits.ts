@@ -2,12 +2,12 @@
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { Status } from '#shared/views/status'
 import type { Update } from '#shared/views/update'
-import { isConnecting, MAX_CONNECTING_MS, startConnectingTimeout } from './connectingTimeout'
-import { badOption, STOPPED } from './failures'
-import type { NodeListeners } from './nodeListeners'
-import type { NodeFeed } from './nodeSource'
-import { checkpointFailure, roomLoss } from './roomLoss'
-import type { NodeWaitOptions } from './runningNode'
+import { isConnecting, MAX_CONNECTING_MS, startConnectingTimeout } from './connectingTimeout.ts'
+import { badOption, STOPPED } from './failures.ts'
+import type { NodeListeners } from './nodeListeners.ts'
+import type { NodeFeed } from './nodeSource.ts'
+import { checkpointFailure, roomLoss } from './roomLoss.ts'
+import type { NodeWaitOptions } from './runningNode.ts'
 
 /** How long `waitUntilCurrent` waits by default. It is long enough to diagnose a blocked connection. */
 const CURRENT_TIMEOUT_MS = 30_000

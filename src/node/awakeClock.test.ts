@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { AwakeClock } from './awakeClock'
+import { AwakeClock } from './awakeClock.ts'
 
 const HOUR_MS = 3_600_000
 

@@ -2,7 +2,7 @@ import { generateKeyPairFromSeed } from '@libp2p/crypto/keys'
 import { peerIdFromPrivateKey } from '@libp2p/peer-id'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { isKeyOf, peerIdOfPublicKey, publicKeyOfPeerId } from './peerIds'
+import { isKeyOf, peerIdOfPublicKey, publicKeyOfPeerId } from './peerIds.ts'
 
 describe('peer id conversion', () => {
   it('produces the same peer id as libp2p and recovers the key from it', async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { storeContract } from './contract/storeContract'
+import { storeContract } from './contract/storeContract.ts'
 import { EMPTY_BATCH } from '#node/ports'
-import { MemoryDatabase, MemoryStore } from './memoryStore'
+import { MemoryDatabase, MemoryStore } from './memoryStore.ts'
 
 const databases = new Map<string, MemoryDatabase>()
 

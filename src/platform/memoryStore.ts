@@ -8,8 +8,8 @@ import { BackendStore, NO_OWNER_RECORD } from '#node/storage/store/backendStore'
 import { MemoryTables } from '#node/storage/store/memoryTables'
 import type { OpenWatermark } from '#node/storage/store/watermarkStore'
 import type { StorageBackend, Step, Transaction } from '#node/storage/store/transaction'
-import { deepCopy } from './deepCopy'
-import { newWriterId } from './writerId'
+import { deepCopy } from './deepCopy.ts'
+import { newWriterId } from './writerId.ts'
 
 /**
  * Size limit of a tab's in-memory store. This is half of the 64 MiB that a node may use on top of

@@ -5,35 +5,35 @@
  * Every argument and result is plain, cloneable data. Expected failures are returned as `ApiFailure`
  * values, so a rejected promise indicates a bug.
  */
-import type { IceServer } from './iceServers'
-import type { StudentReport, SignedPayload } from './classroom/classroom'
-import type { RoomResult } from './contest/contest'
-import type { Submission, TransactionIntent } from './chain/intents'
-import type { LabPiece, LabRoom, LabScript } from './lab/lab'
-import type { ChainScript, ChainTrace } from './lab/longestChain'
-import type { Attack, AttackBatch, AttackRun, Tally } from './lab/longestChainAttacks'
+import type { IceServer } from './iceServers.ts'
+import type { StudentReport, SignedPayload } from './classroom/classroom.ts'
+import type { RoomResult } from './contest/contest.ts'
+import type { Submission, TransactionIntent } from './chain/intents.ts'
+import type { LabPiece, LabRoom, LabScript } from './lab/lab.ts'
+import type { ChainScript, ChainTrace } from './lab/longestChain.ts'
+import type { Attack, AttackBatch, AttackRun, Tally } from './lab/longestChainAttacks.ts'
 import type { AgentProgram } from '#agent/config/config'
 import type { ProofReport } from '#core/proofs/checkProofFile'
 import type { ProofBacking } from '#core/proofs/proofBacking'
-import type { BlockAudit, BlockCheck } from './chain/audit'
-import type { CertificateCheck } from './chain/blockVotes'
-import type { MemeDraft, MemeInspection, MemePage, MemeView } from './social/memes'
-import type { ArrivalHistory } from './chain/arrivalHistory'
-import type { DiscardedHistory, ResubmissionReport } from './chain/resubmission'
-import type { SpaceView, SpaceCommand } from './space'
-import type { ConflictRule } from './views/room'
-import type { ChannelCursor, ChannelStep } from './apps/channels'
-import type { Adoption, JournalledTransaction, SignedTransaction, SigningRequest } from './apps/outbox'
-import type { CreatedTestnet, TestnetChoice, TrialNode } from './testnet'
-import type { AgentAccount, OwnFunds, OwnTransaction, PaymentPage, TransactionStatus } from './chain/lookups'
-import type { Hex } from './hex'
-import type { DryRunRow } from './views/agents'
-import type { BlockDetail } from './views/chain'
-import type { Checkpoint } from './views/light'
-import type { MiningStatus } from './views/production'
-import type { Status } from './views/status'
-import type { Update } from './views/update'
-import type { ApiFailure, ApiResult } from './apiResult'
+import type { BlockAudit, BlockCheck } from './chain/audit.ts'
+import type { CertificateCheck } from './chain/blockVotes.ts'
+import type { MemeDraft, MemeInspection, MemePage, MemeView } from './social/memes.ts'
+import type { ArrivalHistory } from './chain/arrivalHistory.ts'
+import type { DiscardedHistory, ResubmissionReport } from './chain/resubmission.ts'
+import type { SpaceView, SpaceCommand } from './space.ts'
+import type { ConflictRule } from './views/room.ts'
+import type { ChannelCursor, ChannelStep } from './apps/channels.ts'
+import type { Adoption, JournalledTransaction, SignedTransaction, SigningRequest } from './apps/outbox.ts'
+import type { CreatedTestnet, TestnetChoice, TrialNode } from './testnet.ts'
+import type { AgentAccount, OwnFunds, OwnTransaction, PaymentPage, TransactionStatus } from './chain/lookups.ts'
+import type { Hex } from './hex.ts'
+import type { DryRunRow } from './views/agents.ts'
+import type { BlockDetail } from './views/chain.ts'
+import type { Checkpoint } from './views/light.ts'
+import type { MiningStatus } from './views/production.ts'
+import type { Status } from './views/status.ts'
+import type { Update } from './views/update.ts'
+import type { ApiFailure, ApiResult } from './apiResult.ts'
 
 /**
  * The `type` of the first message to the node worker, sent before any Comlink call. The message is
@@ -175,7 +175,7 @@ export interface StartOptions {
   }
 }
 
-export type { TransactionIntent } from './chain/intents'
+export type { TransactionIntent } from './chain/intents.ts'
 
 /**
  * Returned by `start` when the key is encrypted and the passphrase is missing (`needs-passphrase`)

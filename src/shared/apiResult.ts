@@ -1,6 +1,6 @@
 /** The result of a call whose failure reaches a user or a program. */
 import type { Result } from '#core/result'
-import type { FailureCode } from './failureCodes'
+import type { FailureCode } from './failureCodes.ts'
 
 /** An expected failure. */
 export interface ApiFailure {

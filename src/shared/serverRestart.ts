@@ -1,5 +1,5 @@
 /** Waits out a server restart, during which a reverse proxy answers every request with an error. */
-import { isTemporaryStatus } from './serverUrl'
+import { isTemporaryStatus } from './serverUrl.ts'
 
 /** Fired on the window before each pause, so that the page can show what it is waiting for. */
 export const SERVER_WAIT_EVENT = 'quorumble:serverWait'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { declareServer, relayAddressAt, serverFolder } from './serverUrl'
+import { declareServer, relayAddressAt, serverFolder } from './serverUrl.ts'
 
 it.each([
   ['http://10.0.0.2:8080', '/ip4/10.0.0.2/tcp/8080/ws'],

@@ -1,6 +1,6 @@
 /** The types and limits of a browser testnet that the page and the node worker share. */
-import type { Hex } from './hex'
-import type { ConflictRule, FamilyRules } from './views/room'
+import type { Hex } from './hex.ts'
+import type { ConflictRule, FamilyRules } from './views/room.ts'
 
 /**
  * The most nodes that a testnet runs in background workers. Each worker needs about 40 MB and

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { detectLimitations } from './limitations'
+import { detectLimitations } from './limitations.ts'
 
 const adviceFor = (hasWebRtc, webrtc) =>
   detectLimitations({

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { NonceReservation } from './nonceReservation'
+import { NonceReservation } from './nonceReservation.ts'
 
 const REFUSED = { ok: false, code: 'penalised', message: '' }
 const SIGNED = { ok: true, value: [REFUSED, { ok: true, value: { id: 'ab', nonce: 1, bytes: '' } }] }

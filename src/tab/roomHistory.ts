@@ -6,7 +6,7 @@ import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { ArrivalHistory } from '#shared/chain/arrivalHistory'
 import { fromHex } from '#core/encoding/bytes'
 import { ArrivalLog } from '#node/views/arrivalLog'
-import type { OpenedNode } from './openNode'
+import type { OpenedNode } from './openNode.ts'
 
 const LIGHT_NODE_NO_HISTORY: ApiFailure = {
   ok: false,

@@ -14,8 +14,8 @@ import { RULES_VERSION } from '#core/state/version'
 import { CONFLICT_STRATEGIES } from '#node/base/conflictStrategies'
 import type { Identity } from '#node/ports'
 import { foundersPlot } from '#node/production/foundersPlot'
-import type { ChosenNetwork } from './network/originNetwork'
-import { StartFailure } from './startFailure'
+import type { ChosenNetwork } from './network/originNetwork.ts'
+import { StartFailure } from './startFailure.ts'
 
 type GenesisChoice = Pick<TestnetChoice, 'rules' | 'conflicts'> & { time: number; salt: Uint8Array }
 

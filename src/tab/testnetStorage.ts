@@ -20,11 +20,11 @@ import { databaseExists, deleteDatabase } from '#platform/browser/idbOpen'
 import { databaseName } from '#platform/browser/databaseName'
 import { reservedSlot } from '#platform/browser/identitySlots'
 import { forgetKnownNetwork, rememberNetwork } from '#platform/browser/originDb'
-import { createIdentity } from './identity'
-import { removePlots } from './plots/openPlots'
-import { StartFailure } from './startFailure'
-import { openSlotStore } from './storage/openStore'
-import { testnetGenesis } from './testnetGenesis'
+import { createIdentity } from './identity.ts'
+import { removePlots } from './plots/openPlots.ts'
+import { StartFailure } from './startFailure.ts'
+import { openSlotStore } from './storage/openStore.ts'
+import { testnetGenesis } from './testnetGenesis.ts'
 
 /**
  * @param name the name of the tab's agent, or null to derive one from its key

@@ -3,7 +3,7 @@
  * protocol itself has sent, so the attack tests what a receiver checks and not how it parses.
  */
 import { Random } from '#sim/engine/random'
-import type { Protocol } from './protocol'
+import type { Protocol } from './protocol.ts'
 
 /** The number of recent values remembered for each key. Older ones rarely mislead a receiver. */
 const VALUES_PER_KEY = 8

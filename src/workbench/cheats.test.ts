@@ -9,7 +9,7 @@ import { assignmentOptions, parseAssignment } from '#shared/workbench/assignment
 import { exerciseOptions, findExercise } from '#shared/workbench/exercises'
 import { openProtocolSandbox } from '#platform/sandbox/protocolSandbox'
 import { isSystemFile } from '#platform/server/systemFiles'
-import { check } from './check'
+import { check } from './check.ts'
 
 const FOLDER = new URL('testing/cheats/', import.meta.url)
 /** The cheats that end a run on purpose, or are refused. All others must run, and violate a property. */

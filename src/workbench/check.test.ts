@@ -5,7 +5,7 @@ import { plantBug, REFERENCE_PROTOCOLS } from '#shared/workbench/referenceProtoc
 import { WORKBENCH_LIMITS } from '#shared/workbench/workbench'
 import { openProtocolSandbox } from '#platform/sandbox/protocolSandbox'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
-import { check, traceRun } from './check'
+import { check, traceRun } from './check.ts'
 
 let sandbox
 beforeAll(async () => {

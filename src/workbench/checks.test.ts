@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { assignmentOptions, parseAssignment } from '#shared/workbench/assignment'
 import { openProtocolSandbox } from '#platform/sandbox/protocolSandbox'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
-import { check, traceRun } from './check'
+import { check, traceRun } from './check.ts'
 
 let sandbox
 beforeAll(async () => {

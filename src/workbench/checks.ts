@@ -14,8 +14,8 @@
  * `run` has `now`, and `hasFaults` if a node is Byzantine or any fault has begun.
  */
 import type { Identifier, Node, Program } from 'acorn'
-import type { Decided } from './decisions'
-import { invalid, type LoadError } from './module'
+import type { Decided } from './decisions.ts'
+import { invalid, type LoadError } from './module.ts'
 
 export const CHECK_EXPORTS = ['input', 'invariant', 'validity', 'termination', 'deadline'] as const
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { Fault } from '#shared/workbench/workbench'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
-import { traceRun } from './check'
+import { traceRun } from './check.ts'
 
 const SERVER = readFileSync(new URL('../../public/protocols/exercises/once.solution.js', import.meta.url), 'utf8')
 const CLIENTS = [1, 2, 3]

@@ -4,11 +4,11 @@
  */
 import type { Operation, Step, TracedMessage, Violation } from '#shared/workbench/workbench'
 import { Random } from '#sim/engine/random'
-import type { Action } from './guest'
-import { History } from './linearizability'
-import type { LoadError } from './module'
-import { hashPair } from './network'
-import { countOf } from './words'
+import type { Action } from './guest.ts'
+import { History } from './linearizability.ts'
+import type { LoadError } from './module.ts'
+import { hashPair } from './network.ts'
+import { countOf } from './words.ts'
 
 /** How long a client waits for a reply before it tries the next node. A usual operation takes under 200 ms. */
 const RETRY_MS = 400

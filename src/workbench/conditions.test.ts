@@ -1,7 +1,7 @@
 import { runInNewContext } from 'node:vm'
 import { expect, it } from 'vitest'
-import { instrument } from './conditions'
-import { applyEdits, parseModule } from './module'
+import { instrument } from './conditions.ts'
+import { applyEdits, parseModule } from './module.ts'
 
 /** Returns what the code does as it is, and then with each condition forced. */
 function outcomes(code: string): string[] {

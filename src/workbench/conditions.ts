@@ -10,7 +10,7 @@
  */
 import type { Expression, Node, Program, Statement } from 'acorn'
 import { ancestor, simple } from 'acorn-walk'
-import type { Edit } from './module'
+import type { Edit } from './module.ts'
 
 /** A saved counterexample names a condition by its line, and by its `index` among those of that line. */
 export interface Condition {

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest'
 import { openProtocolSandbox } from '#platform/sandbox/protocolSandbox'
-import { check } from './check'
+import { check } from './check.ts'
 
 let sandbox
 beforeAll(async () => {

@@ -1,10 +1,10 @@
 /** Runs the counterexamples of a protocol's earlier versions, so that a rare bug does not escape the next search. */
 import type { Attack, Scenario } from '#shared/workbench/workbench'
 import { fitsProtocol } from '#shared/workbench/workbenchScenario'
-import type { Condition } from './conditions'
-import type { Protocol } from './protocol'
-import { runScenario, type RunResult } from './run'
-import { failureOf } from './shrink'
+import type { Condition } from './conditions.ts'
+import type { Protocol } from './protocol.ts'
+import { runScenario, type RunResult } from './run.ts'
+import { failureOf } from './shrink.ts'
 
 /**
  * A scenario names a forced condition by its line, which even a new comment moves. So this returns a variant for each

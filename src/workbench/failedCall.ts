@@ -1,7 +1,7 @@
 /** Names the function in QuickJS's message "not a function", which has only the place of the call. */
 import { parseExpressionAt } from 'acorn'
 import editDistance from 'leven'
-import { moduleFunctionOf, type Script } from './module'
+import { moduleFunctionOf, type Script } from './module.ts'
 
 /** The methods of `node`. See guest.ts. */
 const NODE_METHODS = ['send', 'broadcast', 'setTimer', 'clearTimer', 'nextValue', 'decide', 'random', 'sign', 'verify']

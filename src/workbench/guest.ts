@@ -4,9 +4,9 @@
  * protocol cannot influence its own verdict.
  */
 import { WORKBENCH_LIMITS } from '#shared/workbench/workbench'
-import { GUEST_CHECKS } from './checks'
-import { GUEST_DECISIONS } from './decisions'
-import { GUEST_GLOBALS } from './globals'
+import { GUEST_CHECKS } from './checks.ts'
+import { GUEST_DECISIONS } from './decisions.ts'
+import { GUEST_GLOBALS } from './globals.ts'
 
 /** The requests that the guest answers. Those after `timeout` do not count as steps of a node. */
 export const Request = {

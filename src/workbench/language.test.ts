@@ -5,7 +5,7 @@ import { openProtocolSandbox } from '#platform/sandbox/protocolSandbox'
 import { serveWorkbench } from '#platform/sandbox/serveWorkbench'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
 import { systemClock } from '#platform/systemClock'
-import { check, traceRun } from './check'
+import { check, traceRun } from './check.ts'
 
 let sandbox
 beforeAll(async () => {

@@ -2,7 +2,7 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Operation, Violation } from '#shared/workbench/workbench'
 import { Random } from '#sim/engine/random'
-import { History } from './linearizability'
+import { History } from './linearizability.ts'
 
 /** Plays events such as "3 put x a1" and "4 get x" (requests), or "3 ok" and "4 ok a1" (replies), up to a violation. */
 function play(events: string[]): { violation: Violation | null; operations: Operation[] } {

@@ -8,7 +8,7 @@
  * since its request are then checked again, which happens to each at most once per other client.
  */
 import type { Operation, Violation } from '#shared/workbench/workbench'
-import { explainRead } from './wrongRead'
+import { explainRead } from './wrongRead.ts'
 
 interface State {
   value: string

@@ -1,9 +1,9 @@
 /** Finds what a protocol that survived a search has kept out of its reach. */
 import type { Attack } from '#shared/workbench/workbench'
-import { exposes } from './alter'
-import { invalid, type LoadError } from './module'
-import type { Protocol } from './protocol'
-import { runScenario } from './run'
+import { exposes } from './alter.ts'
+import { invalid, type LoadError } from './module.ts'
+import type { Protocol } from './protocol.ts'
+import { runScenario } from './run.ts'
 
 const COMPILES = 'It runs code from eval or new Function, whose conditions the attack “alter” cannot change.'
 const ENCODES = 'No message has a decided value in a field of its own, so the attack “alter” cannot replace it.'

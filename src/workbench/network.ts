@@ -1,6 +1,6 @@
 /** Decides what becomes of each message under a scenario's faults. */
 import { LATENCY_MS, type Fault, type Scenario, type TracedMessage } from '#shared/workbench/workbench'
-import type { Alterer } from './alter'
+import type { Alterer } from './alter.ts'
 
 /**
  * One seed in this many draws a latency for each message. The others keep one latency per link and

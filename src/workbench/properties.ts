@@ -1,8 +1,8 @@
 /** Checks agreement, validity and termination as the honest nodes of one run decide. */
 import type { ProtocolSettings, Violation } from '#shared/workbench/workbench'
 import { listOfNodes } from '#shared/workbench/workbenchText'
-import { normalised, quote, quoteBoth, type Decided } from './decisions'
-import { capitalise } from './words'
+import { normalised, quote, quoteBoth, type Decided } from './decisions.ts'
+import { capitalise } from './words.ts'
 
 export interface Decision extends Decided {
   node: number

@@ -1,11 +1,11 @@
 /** Loads a protocol file into an interpreter, and calls its handlers. */
 import { CHECKS_FAILED, GOALS, WORKBENCH_LIMITS, type ProtocolSettings } from '#shared/workbench/workbench'
-import { CHECK_EXPORTS, uncalledCheck, type CheckName, type Judgement } from './checks'
-import { instrument, type Condition } from './conditions'
-import { withCallee } from './failedCall'
-import { GUEST, packRequest, Request, type Action, type RunSetup } from './guest'
-import { applyEdits, invalid, parseModule, withoutExports, type LoadError, type Script } from './module'
-import { invisibleIn, withRemedy, withSyntaxRemedy } from './remedies'
+import { CHECK_EXPORTS, uncalledCheck, type CheckName, type Judgement } from './checks.ts'
+import { instrument, type Condition } from './conditions.ts'
+import { withCallee } from './failedCall.ts'
+import { GUEST, packRequest, Request, type Action, type RunSetup } from './guest.ts'
+import { applyEdits, invalid, parseModule, withoutExports, type LoadError, type Script } from './module.ts'
+import { invisibleIn, withRemedy, withSyntaxRemedy } from './remedies.ts'
 
 /** Returns the guest's answer, or the reason why the interpreter stopped it. */
 export type GuestCall = (request: number, text: string) => string | LoadError

@@ -1,12 +1,12 @@
 /** Gives one run its verdict, from the built-in properties, a store's clients and any further checks. */
 import { isWait, type ProtocolError, type Scenario, type Violation } from '#shared/workbench/workbench'
 import { timeOf } from '#shared/workbench/workbenchText'
-import type { CheckName } from './checks'
-import type { Clients } from './clients'
-import { stableTimeOf } from './network'
-import type { Decided } from './decisions'
-import { Properties, type Decision } from './properties'
-import type { Protocol } from './protocol'
+import type { CheckName } from './checks.ts'
+import type { Clients } from './clients.ts'
+import { stableTimeOf } from './network.ts'
+import type { Decided } from './decisions.ts'
+import { Properties, type Decision } from './properties.ts'
+import type { Protocol } from './protocol.ts'
 
 export class Referee {
   readonly properties: Properties

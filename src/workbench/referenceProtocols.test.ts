@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { plantBug, REFERENCE_PROTOCOLS } from '#shared/workbench/referenceProtocols'
 import { DEFAULT_RUNS } from '#shared/workbench/workbench'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
-import { check, traceRun } from './check'
+import { check, traceRun } from './check.ts'
 
 /** The bugs that are found soon enough for the quick tier: one of each fault model. */
 const QUICK_BUGS = new Set(['paxos/forgets-on-restart', 'pbft/small-quorum'])

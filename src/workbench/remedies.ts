@@ -2,7 +2,7 @@
 import { tokenizer } from 'acorn'
 import { WORKBENCH_LIMITS } from '#shared/workbench/workbench'
 import { INVISIBLE } from '#shared/workbench/workbenchText'
-import { MARKDOWN, syntaxErrorOffset, type LoadError } from './module'
+import { MARKDOWN, syntaxErrorOffset, type LoadError } from './module.ts'
 
 /** What to use instead of the globals of browsers and Node, by their names. */
 const MISSING_GLOBALS: Record<string, string> = {

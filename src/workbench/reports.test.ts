@@ -6,8 +6,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it, vi } from 'vitest'
 import { openProtocolSandbox } from '#platform/sandbox/protocolSandbox'
 import { serveWorkbench } from '#platform/sandbox/serveWorkbench'
-import { check, traceRun } from './check'
-import { Search } from './search'
+import { check, traceRun } from './check.ts'
+import { Search } from './search.ts'
 
 let sandbox
 beforeAll(async () => {

@@ -6,11 +6,11 @@ import { plantBug, REFERENCE_PROTOCOLS } from '#shared/workbench/referenceProtoc
 import { ATTACKS, BEYOND_MODEL, MODEL_ATTACKS } from '#shared/workbench/workbench'
 import { fitsProtocol, parseScenario } from '#shared/workbench/workbenchScenario'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
-import { Attacker } from './attacks/attacker'
-import { check, traceRun } from './check'
-import { loadProtocol } from './protocol'
-import { runScenario } from './run'
-import { Search } from './search'
+import { Attacker } from './attacks/attacker.ts'
+import { check, traceRun } from './check.ts'
+import { loadProtocol } from './protocol.ts'
+import { runScenario } from './run.ts'
+import { Search } from './search.ts'
 
 /** Replaces text that must be there, so that an edit to a protocol cannot disable a test. */
 function edited(name, ...edits) {

@@ -1,16 +1,16 @@
 /** Chooses the runs of a search: one without faults, one without each node, then new attacks and continuations of earlier ones. */
 import { WORKBENCH_LIMITS, type Attack, type TracedMessage } from '#shared/workbench/workbench'
 import { Random } from '#sim/engine/random'
-import { hashPair } from './network'
-import type { Protocol } from './protocol'
-import { runScenario, type RunResult } from './run'
-import { failureOf } from './shrink'
-import { Attacker } from './attacks/attacker'
-import type { RandomNemesis } from './attacks/nemesis'
-import { Novelty } from './attacks/novelty'
-import { prefixAtDecision, prefixAtNewType, type Prefix } from './attacks/prefix'
-import { MAX_TYPES, roundKeyOf } from './attacks/rounds'
-import type { Observations } from './attacks/style'
+import { hashPair } from './network.ts'
+import type { Protocol } from './protocol.ts'
+import { runScenario, type RunResult } from './run.ts'
+import { failureOf } from './shrink.ts'
+import { Attacker } from './attacks/attacker.ts'
+import type { RandomNemesis } from './attacks/nemesis.ts'
+import { Novelty } from './attacks/novelty.ts'
+import { prefixAtDecision, prefixAtNewType, type Prefix } from './attacks/prefix.ts'
+import { MAX_TYPES, roundKeyOf } from './attacks/rounds.ts'
+import type { Observations } from './attacks/style.ts'
 
 /**
  * How often a run continues an earlier one, in permille: from a recent decision, or from a rare

@@ -1,9 +1,9 @@
 /** Derives from a scenario what each instance starts a run with. */
 import { clientsOf, faultsAllowed, type Scenario } from '#shared/workbench/workbench'
 import { Random } from '#sim/engine/random'
-import type { RunSetup } from './guest'
-import { hashPair } from './network'
-import type { Protocol } from './protocol'
+import type { RunSetup } from './guest.ts'
+import { hashPair } from './network.ts'
+import type { Protocol } from './protocol.ts'
 
 /** The first letter of the values that each twin proposes. Node 0 uses "a", node 1 "b", and so on. */
 const TWIN_LETTERS = 'xyzw'

@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest'
 import { ATTACKS } from '#shared/workbench/workbench'
 import { fitsProtocol } from '#shared/workbench/workbenchScenario'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
-import { check, traceRun } from './check'
-import { loadProtocol } from './protocol'
-import { runScenario } from './run'
-import { Shrinker } from './shrink'
+import { check, traceRun } from './check.ts'
+import { loadProtocol } from './protocol.ts'
+import { runScenario } from './run.ts'
+import { Shrinker } from './shrink.ts'
 
 const DAYS = 1_000_000_000
 const source = (start, receive, rest = '', model = 'crash') =>

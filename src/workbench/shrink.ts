@@ -2,10 +2,10 @@
 import type { Attack, Fault, Scenario, TracedMessage } from '#shared/workbench/workbench'
 import { descriptorOf, timesAfter } from '#shared/workbench/workbenchFaults'
 import { fitsProtocol } from '#shared/workbench/workbenchScenario'
-import { invalid } from './module'
-import { affects, isOnMessages } from './network'
-import type { Protocol } from './protocol'
-import { runScenario, type RunResult } from './run'
+import { invalid } from './module.ts'
+import { affects, isOnMessages } from './network.ts'
+import type { Protocol } from './protocol.ts'
+import { runScenario, type RunResult } from './run.ts'
 
 /** What all shrinking in one check may spend, which takes some seconds. `work` ends it early for costly handlers. */
 const BUDGET = { steps: 160_000, work: 500_000 }

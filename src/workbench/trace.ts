@@ -2,9 +2,9 @@
 import { clientsOf, type RunTrace, type Scenario, type Step } from '#shared/workbench/workbench'
 import { descriptorOf } from '#shared/workbench/workbenchFaults'
 import { phrasesOf } from '#shared/workbench/workbenchText'
-import { affects } from './network'
-import type { Protocol } from './protocol'
-import { runScenario, type RunResult } from './run'
+import { affects } from './network.ts'
+import type { Protocol } from './protocol.ts'
+import { runScenario, type RunResult } from './run.ts'
 
 /** The most steps in a trace. Nobody reads more, and each one costs a look at the node's state. */
 const MAX_RECORDED_STEPS = 10_000

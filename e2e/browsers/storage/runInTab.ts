@@ -4,10 +4,10 @@ import { defineBrowserProvider } from '@vitest/browser'
 import type { TestProjectInlineConfiguration } from 'vitest/config'
 import { createVitest, type TestModule, type Vitest } from 'vitest/node'
 import { root } from '#scripts/build/runCommand.mjs'
-import { scaleTimeout } from '../../support/wait'
-import type { Browser } from '../support/browser'
-import { INSECURE_HOST } from '../support/proxy'
-import type { Tab } from '../support/tab'
+import { scaleTimeout } from '../../support/wait.ts'
+import type { Browser } from '../support/browser.ts'
+import { INSECURE_HOST } from '../support/proxy.ts'
+import type { Tab } from '../support/tab.ts'
 
 /** The timeout of one test, which only ends a test that hangs. */
 const TEST_MS = 30_000

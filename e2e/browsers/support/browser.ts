@@ -1,10 +1,10 @@
 /** One browser of any engine, with a fresh profile that its tabs share. */
-import { launchChromium } from './chromium'
-import type { BrowserDriver, Engine, LaunchOptions } from './driver'
-import { launchFirefox } from './firefox'
-import { INIT_SCRIPT } from './pageScripts'
-import { Tab } from './tab'
-import { launchWebKit } from './webkit'
+import { launchChromium } from './chromium.ts'
+import type { BrowserDriver, Engine, LaunchOptions } from './driver.ts'
+import { launchFirefox } from './firefox.ts'
+import { INIT_SCRIPT } from './pageScripts.ts'
+import { Tab } from './tab.ts'
+import { launchWebKit } from './webkit.ts'
 
 const LAUNCHERS = { Chromium: launchChromium, Firefox: launchFirefox, WebKit: launchWebKit }
 

@@ -1,9 +1,9 @@
 /** Drives the Chromium of the other end-to-end tests, with their flags. */
 import { launch } from 'puppeteer-core'
-import { launchOptions } from '../../support/chromium'
-import { scaleTimeout } from '../../support/wait'
-import { COMMAND_MS, type BrowserDriver, type LaunchOptions } from './driver'
-import { puppeteerTab } from './puppeteerTab'
+import { launchOptions } from '../../support/chromium.ts'
+import { scaleTimeout } from '../../support/wait.ts'
+import { COMMAND_MS, type BrowserDriver, type LaunchOptions } from './driver.ts'
+import { puppeteerTab } from './puppeteerTab.ts'
 
 const ANDROID =
   'Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/156.0.0.0 Mobile Safari/537.36'

@@ -1,5 +1,5 @@
 /** Aims a click and explains a miss. These functions run in a document, and cannot use this module's scope. */
-import type { Point } from './driver'
+import type { Point } from './driver.ts'
 
 interface ClickOutcome {
   hasArrived: boolean

@@ -2,8 +2,8 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { RunnerTestCase } from 'vitest'
 import { root } from '#scripts/build/runCommand.mjs'
-import type { RunningServer } from '../../support/server'
-import type { Tab } from './tab'
+import type { RunningServer } from '../../support/server.ts'
+import type { Tab } from './tab.ts'
 
 /**
  * Saves the server's output, and each tab's state and picture, if the test has failed.

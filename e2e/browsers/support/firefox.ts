@@ -4,9 +4,9 @@
  */
 import { launch, type Browser } from 'puppeteer-core'
 import { browserProgram } from '#scripts/test/browserPrograms.mjs'
-import { scaleTimeout } from '../../support/wait'
-import { COMMAND_MS, type BrowserDriver, type LaunchOptions } from './driver'
-import { puppeteerTab } from './puppeteerTab'
+import { scaleTimeout } from '../../support/wait.ts'
+import { COMMAND_MS, type BrowserDriver, type LaunchOptions } from './driver.ts'
+import { puppeteerTab } from './puppeteerTab.ts'
 
 /**
  * Headless Firefox reports no pointer at all. In its preferences, 6 is a mouse (fine, and able to

@@ -1,5 +1,5 @@
 /** Checks the layout rules that apply to every screen. */
-import type { Tab } from './tab'
+import type { Tab } from './tab.ts'
 
 /** Waits until the fonts have loaded and the page keeps its size for a few frames. */
 export async function waitForStableLayout(tab: Tab): Promise<void> {

@@ -1,8 +1,8 @@
 /** A laptop and a phone share a room through a meme, an alliance, a payment and a departure. */
-import { Person, type Manner } from './person'
-import { INSECURE_HOST } from './proxy'
-import { useRoom, type Room } from './room'
-import type { Tab } from './tab'
+import { Person, type Manner } from './person.ts'
+import { INSECURE_HOST } from './proxy.ts'
+import { useRoom, type Room } from './room.ts'
+import type { Tab } from './tab.ts'
 
 const CAPTION = 'Seen by both'
 

@@ -1,5 +1,5 @@
 /** Reports layout shift, which the script in movement.ts records in each page. */
-import type { Tab } from './tab'
+import type { Tab } from './tab.ts'
 
 /** Returns a sentence for each time that an element which matches `selector` moves in a tab while `meanwhile` runs. */
 export async function movesDuring(

@@ -1,7 +1,7 @@
 /** Functions that run inside a page or an application's frame. They cannot use anything from this module's scope. */
-import { WATCH_ERRORS_SCRIPT } from '../../support/pageErrors'
-import type { Point } from './driver'
-import { recordMovement } from './movement'
+import { WATCH_ERRORS_SCRIPT } from '../../support/pageErrors.ts'
+import type { Point } from './driver.ts'
+import { recordMovement } from './movement.ts'
 
 /** Lets `evaluateInApp` reach an application, which runs two frames deep and has no origin. */
 function answerInApp(): void {

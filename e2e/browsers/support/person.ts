@@ -1,6 +1,6 @@
 /** Plays the steps of a journey in a manner that must make no difference to how it ends. */
-import type { Tab } from './tab'
-import type { View } from './view'
+import type { Tab } from './tab.ts'
+import type { View } from './view.ts'
 
 export const MANNERS = ['plainly', 'with double clicks', 'leaving after every step'] as const
 export type Manner = (typeof MANNERS)[number]

@@ -4,14 +4,14 @@
  */
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll } from 'vitest'
-import { startServer, type RunningServer, type ServerOptions } from '../../support/server'
-import { teacherUrlOf } from '../../support/teacherUrl'
-import { waitFor } from '../../support/wait'
-import { Browser } from './browser'
-import { PROJECTOR, type Device, type Engine } from './driver'
-import { reportFailure } from './failureReport'
-import { INSECURE_HOST, startProxy, type Proxy } from './proxy'
-import type { Tab } from './tab'
+import { startServer, type RunningServer, type ServerOptions } from '../../support/server.ts'
+import { teacherUrlOf } from '../../support/teacherUrl.ts'
+import { waitFor } from '../../support/wait.ts'
+import { Browser } from './browser.ts'
+import { PROJECTOR, type Device, type Engine } from './driver.ts'
+import { reportFailure } from './failureReport.ts'
+import { INSECURE_HOST, startProxy, type Proxy } from './proxy.ts'
+import type { Tab } from './tab.ts'
 
 /** The timeout for the class to reach a state. The slowest is a change of the validator set. */
 export const CLASS_MS = 120_000

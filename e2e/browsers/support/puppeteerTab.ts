@@ -1,8 +1,8 @@
 /** Drives a tab of Chromium or Firefox. Unlike Playwright, Puppeteer lets a tab behind another become hidden. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Page } from 'puppeteer-core'
-import { readConsoleLine } from '../../support/pageErrors'
-import { scaleTimeout } from '../../support/wait'
+import { readConsoleLine } from '../../support/pageErrors.ts'
+import { scaleTimeout } from '../../support/wait.ts'
 import {
   COMMAND_MS,
   DOUBLE_CLICK_MS,
@@ -12,7 +12,7 @@ import {
   type Point,
   type Size,
   type TabDriver
-} from './driver'
+} from './driver.ts'
 
 /** @param hasTouch whether the tab gets a touch screen instead of a mouse */
 export async function puppeteerTab(page: Page, options: LaunchOptions, hasTouch = false): Promise<TabDriver> {

@@ -1,11 +1,11 @@
 /** Sets up a server and one tab per engine, shared by the tests of a `describe` block. */
 import { afterAll, afterEach, beforeAll } from 'vitest'
-import { startServer, type RunningServer, type ServerOptions } from '../../support/server'
-import { Browser, type BrowserOptions } from './browser'
-import type { Device, Engine } from './driver'
-import { reportFailure } from './failureReport'
-import { startProxy, type Proxy } from './proxy'
-import type { Tab } from './tab'
+import { startServer, type RunningServer, type ServerOptions } from '../../support/server.ts'
+import { Browser, type BrowserOptions } from './browser.ts'
+import type { Device, Engine } from './driver.ts'
+import { reportFailure } from './failureReport.ts'
+import { startProxy, type Proxy } from './proxy.ts'
+import type { Tab } from './tab.ts'
 
 export interface Room {
   server: RunningServer

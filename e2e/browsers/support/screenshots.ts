@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { browserProgram } from '#scripts/test/browserPrograms.mjs'
-import { ENGINES, PHONE, type Size } from './driver'
-import { waitForStableLayout } from './layout'
-import type { Tab } from './tab'
+import { ENGINES, PHONE, type Size } from './driver.ts'
+import { waitForStableLayout } from './layout.ts'
+import type { Tab } from './tab.ts'
 
 /** The maximum number of screenshots of one long screen. Each screenshot covers one viewport. */
 const MAX_PAGES = 3

@@ -1,11 +1,11 @@
 /** Operates the page in one browser engine, through user input or the public console API. */
 import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import type { NodeStatus } from '../../support/node'
-import { scaleTimeout, withinMs } from '../../support/wait'
-import type { Point } from './driver'
-import { evaluateInApp, pointInPage } from './pageScripts'
-import { View } from './view'
+import type { NodeStatus } from '../../support/node.ts'
+import { scaleTimeout, withinMs } from '../../support/wait.ts'
+import type { Point } from './driver.ts'
+import { evaluateInApp, pointInPage } from './pageScripts.ts'
+import { View } from './view.ts'
 
 /** Timeout for collecting diagnostics after a failure, since the tab may be frozen. */
 const DUMP_MS = 15_000

@@ -1,8 +1,8 @@
 /** Reads and operates one document, which is a tab's page or an application's frame. */
-import { pressSeparately } from '../../support/pace'
-import { waitFor } from '../../support/wait'
-import { aimAtControl, clickOutcome } from './clickScripts'
-import type { Engine, Point, TabDriver } from './driver'
+import { pressSeparately } from '../../support/pace.ts'
+import { waitFor } from '../../support/wait.ts'
+import { aimAtControl, clickOutcome } from './clickScripts.ts'
+import type { Engine, Point, TabDriver } from './driver.ts'
 
 /** Timeout for something to appear on the page, on an idle machine. */
 const APPEAR_MS = 30_000

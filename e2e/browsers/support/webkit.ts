@@ -8,10 +8,10 @@ import { createInterface } from 'node:readline'
 import type { Readable } from 'node:stream'
 import { fileURLToPath } from 'node:url'
 import { browserProgram } from '#scripts/test/browserPrograms.mjs'
-import { readConsoleLine } from '../../support/pageErrors'
-import { scaleTimeout, waitFor, withinMs } from '../../support/wait'
-import { COMMAND_MS, SIZE_OF, type BrowserDriver, type LaunchOptions, type Size, type TabDriver } from './driver'
-import { XDisplay } from './xDisplay'
+import { readConsoleLine } from '../../support/pageErrors.ts'
+import { scaleTimeout, waitFor, withinMs } from '../../support/wait.ts'
+import { COMMAND_MS, SIZE_OF, type BrowserDriver, type LaunchOptions, type Size, type TabDriver } from './driver.ts'
+import { XDisplay } from './xDisplay.ts'
 
 const WINDOW_SCRIPT = fileURLToPath(new URL('webkitWindow.js', import.meta.url))
 const USER_AGENTS = {

@@ -1,7 +1,7 @@
 /** A local network: a switch that connects test hosts, and can act as their router. */
 import { fileURLToPath } from 'node:url'
-import { waitFor } from '../../support/wait'
-import { Host } from './host'
+import { waitFor } from '../../support/wait.ts'
+import { Host } from './host.ts'
 
 const SLOW_RADIO = fileURLToPath(new URL('slowRadio.mjs', import.meta.url))
 /** Each slow radio uses three UDP ports of the router, from here upwards. */

@@ -3,10 +3,10 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { programFile } from '#scripts/build/testPrograms.mjs'
-import type { NodeStatus } from '../../support/node'
-import { waitFor } from '../../support/wait'
-import { PUBLIC_NAME } from './host'
-import type { Host, Program } from './host'
+import type { NodeStatus } from '../../support/node.ts'
+import { waitFor } from '../../support/wait.ts'
+import { PUBLIC_NAME } from './host.ts'
+import type { Host, Program } from './host.ts'
 
 const START_MS = 60_000
 

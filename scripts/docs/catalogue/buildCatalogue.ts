@@ -14,12 +14,12 @@ import type { TransactionName } from '#core/transactions/dispatcher'
 import { MESSAGES, PROTOCOL_MAJOR } from '#core/encoding/wire'
 import type { MessageName } from '#core/encoding/wire'
 import { TOPIC_KINDS } from '#node/base/messages'
-import type { Examples } from './examples'
-import { fieldsOf, spansOf } from './schemaLayout'
-import type { EntryNames, TypeTitles } from './schemaLayout'
-import { MESSAGE_MEANINGS, RECORD_MEANINGS } from './meanings'
-import type { RecordName } from './meanings'
-import { TRANSACTION_MEANINGS } from './transactions'
+import type { Examples } from './examples.ts'
+import { fieldsOf, spansOf } from './schemaLayout.ts'
+import type { EntryNames, TypeTitles } from './schemaLayout.ts'
+import { MESSAGE_MEANINGS, RECORD_MEANINGS } from './meanings.ts'
+import type { RecordName } from './meanings.ts'
+import { TRANSACTION_MEANINGS } from './transactions.ts'
 
 /**
  * The most byte ranges (spans) shown for one encoded example, which limits it to a screen or two.

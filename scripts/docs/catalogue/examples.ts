@@ -50,7 +50,7 @@ import { Room, TERMS } from '#core/testing/room'
 import { PROTOCOL_MAJOR } from '#core/encoding/wire'
 import type { MessageName, MessageOf } from '#core/encoding/wire'
 import type { TransactionName } from '#core/transactions/dispatcher'
-import type { RecordName } from './meanings'
+import type { RecordName } from './meanings.ts'
 import {
   ZERO_BYTES,
   accept,
@@ -59,7 +59,7 @@ import {
   governanceTransactions,
   newestAlliance,
   postExample
-} from './transactions'
+} from './transactions.ts'
 
 export interface Examples {
   readonly networkIds: readonly Uint8Array[]

@@ -12,9 +12,9 @@ import { Room } from '#core/testing/room'
 import { TRANSACTION_KINDS } from '#core/transactions/dispatcher'
 import type { TransactionName } from '#core/transactions/dispatcher'
 import { transactionContent } from '#node/views/transactionContent'
-import type { OpenApi } from '../openApi'
-import { schemaViolations } from '../schemaViolations'
-import { agentTransactions, divergentEvidence, governanceTransactions, newestAlliance } from './transactions'
+import type { OpenApi } from '../openApi.ts'
+import { schemaViolations } from '../schemaViolations.ts'
+import { agentTransactions, divergentEvidence, governanceTransactions, newestAlliance } from './transactions.ts'
 
 const { schemas } = (
   JSON.parse(readFileSync(new URL('../../../docs/openapi.json', import.meta.url), 'utf8')) as OpenApi

@@ -53,7 +53,7 @@ import {
 import { compose, makeBlock, signerAt, voteFor } from '#core/testing/network'
 import { Room } from '#core/testing/room'
 import type { TransactionName } from '#core/transactions/dispatcher'
-import type { Meaning } from './meanings'
+import type { Meaning } from './meanings.ts'
 
 export const TRANSACTION_MEANINGS: Record<TransactionName, Meaning> = {
   register: {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { animatedWebp } from './animation'
+import { animatedWebp } from './animation.ts'
 
 /** Builds a WebP file in the form that Chromium produces: a header followed by one image chunk. */
 function stillImage(data: string): Buffer {

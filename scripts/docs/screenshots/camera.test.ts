@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { Camera } from './camera'
+import { Camera } from './camera.ts'
 
 it('Camera.isDone returns true once all requested screenshots are taken, and stays false if no specific screenshots were requested', () => {
   const [some, all] = [new Camera('', ['room', 'why-won']), new Camera('', null)]

@@ -5,7 +5,7 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { renderOverview } from './overviewPage'
+import { renderOverview } from './overviewPage.ts'
 
 const THEMES = ['dark', 'light'] as const
 const SIZES = [

@@ -1,8 +1,8 @@
 /** Records the README's animation: a class paints through a split, and ends with one picture on every screen. */
 import { writeFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
-import { encodeAnimation } from './animation'
-import { paint, press, waitForDots, waitForPicture, withClass, type Screens } from './paintingClass'
+import { encodeAnimation } from './animation.ts'
+import { paint, press, waitForDots, waitForPicture, withClass, type Screens } from './paintingClass.ts'
 
 const PROJECTOR = { width: 1280, height: 800 }
 const PHONE = { width: 390, height: 664 }

@@ -1,8 +1,8 @@
 /** Captures a class of five phones for `npm run screenshots`: an experiment and the pixel wall. */
 import type { Page } from 'playwright-core'
 import { appIn } from '#e2e/support/apps'
-import type { Camera } from './camera'
-import { paint, press, waitForPicture, withClass, type Screens } from './paintingClass'
+import type { Camera } from './camera.ts'
+import { paint, press, waitForPicture, withClass, type Screens } from './paintingClass.ts'
 
 async function showResult({ teacher, projector }: Screens): Promise<void> {
   await teacher.getByText('You can end the experiment now.').waitFor()

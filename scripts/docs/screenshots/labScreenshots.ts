@@ -2,7 +2,7 @@
 import type { BrowserContext } from 'playwright-core'
 import { openPage } from '#e2e/support/page'
 import { watchScene } from '#e2e/support/scene'
-import type { Camera } from './camera'
+import type { Camera } from './camera.ts'
 
 const RUN_QUERY = 'r=midnight.lowestHash&s=7'
 const NODE_SELECTOR = '.stage .node'

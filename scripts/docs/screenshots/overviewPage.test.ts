@@ -1,6 +1,6 @@
 import { pathToFileURL } from 'node:url'
 import { expect, it } from 'vitest'
-import { renderOverview } from './overviewPage'
+import { renderOverview } from './overviewPage.ts'
 
 const taken = ['room-dark.png', 'room-phone-dark.png', 'why-won-light.png']
 /** On Windows, this includes the current drive. */

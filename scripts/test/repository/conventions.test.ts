@@ -4,7 +4,7 @@ import { extname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import ts from 'typescript'
 import { describe, expect, it } from 'vitest'
-import { WORKER_DEPENDENCIES } from '../../../vite.config'
+import { WORKER_DEPENDENCIES } from '../../../vite.config.ts'
 import { portableRelative } from '../../build/portablePath.mjs'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { textInComponent, textInScript } from './uiText'
+import { textInComponent, textInScript } from './uiText.ts'
 
 const app = fileURLToPath(new URL('../../../src/app', import.meta.url))
 

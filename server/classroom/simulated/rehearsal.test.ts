@@ -15,9 +15,9 @@ import { machineSlowdown, scaledTimeout } from '#scripts/test/timeouts.mjs'
 import type { ClassBoard, ExperimentName, TeacherCommand } from '#shared/classroom/classroom'
 import type { AgentView } from '#shared/views/agents'
 import { findFreePort } from '#platform/server/freePort'
-import { simulatedDirectory } from '../../node/dataDirectory'
-import { STOP_CHANNEL, stopCleanly } from '../../testing/stopCleanly'
-import { readTeacherSecret } from '../teacherSecret'
+import { simulatedDirectory } from '../../node/dataDirectory.ts'
+import { STOP_CHANNEL, stopCleanly } from '../../testing/stopCleanly.ts'
+import { readTeacherSecret } from '../teacherSecret.ts'
 
 const MAIN = fileURLToPath(new URL('../../main.ts', import.meta.url))
 const STUDENTS = 6

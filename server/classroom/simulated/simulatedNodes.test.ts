@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { fakeStatus } from '../../testing/fakeNode'
-import { RETAINED_BLOCKS } from './departedStudents'
-import { ServerSimulatedNodes } from './simulatedNodes'
-import { deleteStoredBots } from './storedBots'
+import { fakeStatus } from '../../testing/fakeNode.ts'
+import { RETAINED_BLOCKS } from './departedStudents.ts'
+import { ServerSimulatedNodes } from './simulatedNodes.ts'
+import { deleteStoredBots } from './storedBots.ts'
 
 const STORED = ['1', '2'].map(digit => digit.repeat(64))
 const ROOM = { ...fakeStatus.room, authority: { mine: true }, carriesOn: true, recovery: 'anchored' }

@@ -23,9 +23,9 @@ import { createTabNetwork } from '#platform/libp2p/tabNode'
 import { openLevelStore } from '#platform/server/levelStore'
 import { systemClock } from '#platform/systemClock'
 import { sayGoodbye } from '#platform/network/sayGoodbye'
-import { loadFastVrf } from '../../node/fastVrf'
-import { version } from '../../version'
-import type { StudentRoom, StudentUpdate } from './threadMessages'
+import { loadFastVrf } from '../../node/fastVrf.ts'
+import { version } from '../../version.ts'
+import type { StudentRoom, StudentUpdate } from './threadMessages.ts'
 
 /** How long a leaving student tries to reach the authority, which may be restarting. */
 const GOODBYE_TIMEOUT_MS = 20_000

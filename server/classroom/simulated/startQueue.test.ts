@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { StartQueue } from './startQueue'
+import { StartQueue } from './startQueue.ts'
 
 it('starts further students only while the thread has time to spare, unless they are urgent', async () => {
   const started: number[] = []

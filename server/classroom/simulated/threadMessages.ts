@@ -3,7 +3,7 @@ import type { ClassMessage } from '#shared/classroom/classCall'
 import type { ClassUpdate } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
 import type { Identity } from '#node/ports'
-import type { Room } from '../../node/roomDiscovery'
+import type { Room } from '../../node/roomDiscovery.ts'
 
 /** The data with which the thread starts. */
 export interface StudentRoom extends Room {

@@ -2,8 +2,8 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { readAgentOptions } from './agentCommand'
-import { exitOnStartError } from '../run'
+import { readAgentOptions } from './agentCommand.ts'
+import { exitOnStartError } from '../run.ts'
 
 let folder = ''
 beforeAll(async () => {

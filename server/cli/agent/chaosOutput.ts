@@ -13,9 +13,9 @@ import {
 import { toCsv } from '#shared/text/csv'
 import { printLine } from '#platform/server/output'
 import { printableJson } from '#shared/text/printableJson'
-import type { HandIns } from './handIns'
-import type { TryOptions } from './tryOptions'
-import { labelOf, layoutFlags, noiseNote, notePrinter, passedOverLines, refusalLine, tableLines } from './tryOutput'
+import type { HandIns } from './handIns.ts'
+import type { TryOptions } from './tryOptions.ts'
+import { labelOf, layoutFlags, noiseNote, notePrinter, passedOverLines, refusalLine, tableLines } from './tryOutput.ts'
 
 export function printContest(
   results: readonly EntrantResults[],

@@ -4,7 +4,7 @@ import { join, relative } from 'node:path'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { collectNotes, folderWith, protocol, rowsIn, saved, zipOf } from '#server/testing/submissions'
 import { MAX_AGENT_FILE_BYTES, MAX_ENTRANTS } from '#shared/contest/contest'
-import { readHandIns } from './handIns'
+import { readHandIns } from './handIns.ts'
 
 vi.mock('node:fs/promises', async original => {
   const fs = await original<{ readFile: typeof readFile }>()

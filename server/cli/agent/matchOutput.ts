@@ -16,9 +16,9 @@ import { turnsIn } from '#shared/match/rules'
 import { toCsv } from '#shared/text/csv'
 import { printLine } from '#platform/server/output'
 import { printableJson } from '#shared/text/printableJson'
-import type { HandIns } from './handIns'
-import type { OutputFormat } from './tryOptions'
-import { labelOf, noiseNote, notePrinter, passedOverLines, refusalLine, tableLines } from './tryOutput'
+import type { HandIns } from './handIns.ts'
+import type { OutputFormat } from './tryOptions.ts'
+import { labelOf, noiseNote, notePrinter, passedOverLines, refusalLine, tableLines } from './tryOutput.ts'
 
 export interface MatchReport {
   readonly results: MatchResults

@@ -2,8 +2,8 @@
 import type { ScriptView } from '#agent/script/view'
 import type { Entrant } from '#shared/contest/contest'
 import type { MatchResults, MatchTurn } from '#shared/match/match'
-import type { OutputFormat } from './tryOptions'
-import { notePrinter } from './tryOutput'
+import type { OutputFormat } from './tryOptions.ts'
+import { notePrinter } from './tryOutput.ts'
 
 /** @param turn adds that turn's view, decision and outcome, and limits the log to it */
 export function printCalls(

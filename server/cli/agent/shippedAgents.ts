@@ -5,7 +5,7 @@ import { HOUSE_AGENTS, PRESETS } from '#agent/config/presets'
 import { IDLE_ENTRANT, presetEntrant } from '#shared/contest/contest'
 import type { Entrant } from '#shared/contest/contest'
 import { houseEntrant } from '#shared/match/runMatch'
-import { DIST } from '../../server'
+import { DIST } from '../../server.ts'
 
 /** The installed package has only the built page, and in a checkout that may be out of date. */
 export function readShipped(file: string): string {

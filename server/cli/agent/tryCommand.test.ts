@@ -5,9 +5,9 @@ import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { SCENES, STICKERS } from '#agent/pictures/scenes'
-import { readShipped } from './shippedAgents'
-import { runTry } from './tryCommand'
-import { readTryOptions } from './tryOptions'
+import { readShipped } from './shippedAgents.ts'
+import { runTry } from './tryCommand.ts'
+import { readTryOptions } from './tryOptions.ts'
 
 async function folderWith(files: Record<string, string>): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'quorumble-try-'))

@@ -2,15 +2,15 @@
 import { writeFile } from 'node:fs/promises'
 import { shellArgument } from '#shared/contest/contest'
 import { printLine } from '#platform/server/output'
-import { StartError } from '../startError'
-import { readShipped } from './shippedAgents'
-import type { TryOptions } from './tryOptions'
+import { StartError } from '../startError.ts'
+import { readShipped } from './shippedAgents.ts'
+import type { TryOptions } from './tryOptions.ts'
 
 /** @returns whether every entrant played */
 export async function runTry(options: TryOptions): Promise<boolean> {
   if (options.new !== undefined) return writeStarter(options.new)
-  if (options.isChaos) return (await import('./tryChaos')).tryChaos(options)
-  return (await import('./tryMatch')).tryMatch(options)
+  if (options.isChaos) return (await import('./tryChaos.ts')).tryChaos(options)
+  return (await import('./tryMatch.ts')).tryMatch(options)
 }
 
 async function writeStarter(name: string): Promise<true> {

@@ -8,11 +8,11 @@ import {
 } from '#shared/contest/contest'
 import { DEFAULT_MATCH, turnsIn } from '#shared/match/rules'
 import { expandHome } from '#platform/server/homePath'
-import { formatFlags, HELP_FLAG, readFlags } from '../options/flags'
-import type { FlagTable, FlagValues } from '../options/flags'
-import { repairWindowsQuoting } from '../options/windowsQuoting'
-import { StartError } from '../startError'
-import { LAYOUT_NAMES } from '../submissions/layouts'
+import { formatFlags, HELP_FLAG, readFlags } from '../options/flags.ts'
+import type { FlagTable, FlagValues } from '../options/flags.ts'
+import { repairWindowsQuoting } from '../options/windowsQuoting.ts'
+import { StartError } from '../startError.ts'
+import { LAYOUT_NAMES } from '../submissions/layouts.ts'
 
 /** The simulator's generator uses 32 bits of a seed, so much larger seeds would repeat games. */
 export const MAX_FIRST_SEED = 1_000_000_000

@@ -3,9 +3,9 @@ import type { Entrant } from '#shared/contest/contest'
 import { describeProblem } from '#shared/contest/contestEntrants'
 import { MIN_SEEDS_FOR_MARGIN } from '#shared/contest/contestRanking'
 import { printError, printLine } from '#platform/server/output'
-import { showStatus } from '../statusLine'
-import type { HandIns } from './handIns'
-import type { OutputFormat, TryOptions } from './tryOptions'
+import { showStatus } from '../statusLine.ts'
+import type { HandIns } from './handIns.ts'
+import type { OutputFormat, TryOptions } from './tryOptions.ts'
 
 /** The characters of the progress bar, which fits a narrow terminal. */
 const BAR_WIDTH = 30

@@ -12,7 +12,7 @@ import type { BackupVersion } from '#shared/backupLayout'
 import { equalBytes, u32le } from '#core/encoding/bytes'
 import { HASH_BYTES } from '#core/crypto/hash'
 import { MAX_NODE_FILE_BYTES } from '#node/runtime/storage/nodeFile'
-import { StartError } from '../startError'
+import { StartError } from '../startError.ts'
 
 const END = new Uint8Array(0)
 

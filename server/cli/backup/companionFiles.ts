@@ -7,8 +7,8 @@ import { join } from 'node:path'
 import * as v from 'valibot'
 import { parseJson } from '#shared/parse'
 import { ok } from '#core/result'
-import { DATA_FILE_NAMES, DATA_FILES, readDataFile, writeDataFile } from '../../node/dataFile'
-import { StartError } from '../startError'
+import { DATA_FILE_NAMES, DATA_FILES, readDataFile, writeDataFile } from '../../node/dataFile.ts'
+import { StartError } from '../startError.ts'
 
 const CompanionFiles = v.array(v.tuple([v.picklist(DATA_FILE_NAMES), v.string()]))
 /** The name and the text of each file. */

@@ -3,12 +3,12 @@
  * file without starting the server.
  */
 import { StoreError } from '#node/ports'
-import { unlockServerKey } from '../../node/serverKey'
-import { withStore } from '../../server'
-import type { ServerOptions } from '../options/options'
-import { StartError } from '../startError'
-import { checkExportPaths, exportTo } from './exportNode'
-import { importInto, verifyFile } from './importNode'
+import { unlockServerKey } from '../../node/serverKey.ts'
+import { withStore } from '../../server.ts'
+import type { ServerOptions } from '../options/options.ts'
+import { StartError } from '../startError.ts'
+import { checkExportPaths, exportTo } from './exportNode.ts'
+import { importInto, verifyFile } from './importNode.ts'
 
 /**
  * @returns a summary for the operator

@@ -17,7 +17,7 @@ import type { CommitBatch, NodeStore, StoredBlock } from '#node/ports'
 import { MAX_NODE_FILE_BYTES } from '#node/runtime/storage/nodeFile'
 import { subjectsOf } from '#node/storage/blockSubjects'
 import { MAX_READ_BLOCKS } from '#node/storage/store/chainQueries'
-import { StartError } from '../startError'
+import { StartError } from '../startError.ts'
 
 /** The most records of one kind in a page. A page covers a few hundred heights. */
 const MAX_RECORDS = 65_536

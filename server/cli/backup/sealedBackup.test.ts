@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { verifyNodeFile } from '#tab/storage/nodeFiles'
-import { DATA_FILE_NAMES } from '../../node/dataFile'
-import { PASSPHRASE, RELEASE_E5E29C06 as samples } from '../../testing/released'
-import { readOptions } from '../options/options'
-import { framed, readFrames } from './backupFile'
-import { exportOrImport } from './exportImport'
+import { DATA_FILE_NAMES } from '../../node/dataFile.ts'
+import { PASSPHRASE, RELEASE_E5E29C06 as samples } from '../../testing/released.ts'
+import { readOptions } from '../options/options.ts'
+import { framed, readFrames } from './backupFile.ts'
+import { exportOrImport } from './exportImport.ts'
 
 const PRIVATE_TEXTS = ['Zoë Ångström', 'Ngozi Ødegård', '<script', 'apps.json', 'class.json', 'results.json']
 const RELEASED_FILES = ['apps.json', 'class.json', 'class-match.json', 'results.json']

@@ -1,7 +1,7 @@
 /** What `--export` and `--import` tell the operator about their progress and their result. */
 import type { NodeStore } from '#node/ports'
 import { printError } from '#platform/server/output'
-import type { HistoryWalk } from './history'
+import type { HistoryWalk } from './history.ts'
 
 /** The time between two lines of progress. A small backup finishes before the first. */
 const PROGRESS_INTERVAL_MS = 5000

@@ -9,9 +9,9 @@ import { sumOfPoints } from '#shared/workbench/stages'
 import type { WorkbenchClient } from '#shared/workbench/workbenchClient'
 import { isNoSpace } from '#platform/server/diskSpace'
 import { OUTPUT_DISK_FULL, printError, printLine } from '#platform/server/output'
-import type { Search } from '../../library/protocolOptions'
-import { withWorkbench } from '../../threads/workbenchThread'
-import { StartError } from '../startError'
+import type { Search } from '../../library/protocolOptions.ts'
+import { withWorkbench } from '../../threads/workbenchThread.ts'
+import { StartError } from '../startError.ts'
 import {
   describeScore,
   describeTotals,
@@ -23,17 +23,17 @@ import {
   listed,
   reportedScores,
   TO_REVIEW
-} from './checkOutput'
-import { showStatus } from '../statusLine'
-import { createFeedbackFolder, feedbackOn, writeFeedback } from './feedback'
-import { copyOf, fillGradebook, verifyClass } from './gradebook/fillGradebook'
-import { readGradebook } from './gradebook/gradebookFile'
-import { byStudent, ClassGrader } from './grading'
-import type { Row } from './grading'
-import { recordSeed } from './gradingSeed'
-import { findSubmissions } from './submissions/submissions'
-import type { Submission } from './submissions/submissions'
-import { TableFile } from './tableFile'
+} from './checkOutput.ts'
+import { showStatus } from '../statusLine.ts'
+import { createFeedbackFolder, feedbackOn, writeFeedback } from './feedback.ts'
+import { copyOf, fillGradebook, verifyClass } from './gradebook/fillGradebook.ts'
+import { readGradebook } from './gradebook/gradebookFile.ts'
+import { byStudent, ClassGrader } from './grading.ts'
+import type { Row } from './grading.ts'
+import { recordSeed } from './gradingSeed.ts'
+import { findSubmissions } from './submissions/submissions.ts'
+import type { Submission } from './submissions/submissions.ts'
+import { TableFile } from './tableFile.ts'
 
 /** The most submissions that are checked at once. Each has a thread and an interpreter's memory. */
 const MAX_THREADS = 64

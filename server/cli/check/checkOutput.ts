@@ -2,11 +2,11 @@
 import { shellArgument } from '#shared/contest/contest'
 import type { CheckProgress, CheckResult, RunTrace } from '#shared/workbench/workbench'
 import { asOneLine } from '#platform/server/output'
-import type { Grade } from '../../library/protocolGrade'
+import type { Grade } from '../../library/protocolGrade.ts'
 import { describeWriteFailure, writeUserFile } from '#platform/server/atomicFile'
-import { allSteps, lastSteps, shorten } from './report/runLines'
-import { StartError } from '../startError'
-import type { Submission } from './submissions/submissions'
+import { allSteps, lastSteps, shorten } from './report/runLines.ts'
+import { StartError } from '../startError.ts'
+import type { Submission } from './submissions/submissions.ts'
 
 /** The files passed over that a cell names. A spreadsheet's cell holds only 32,767 characters. */
 const MAX_LISTED_FILES = 20

@@ -4,11 +4,11 @@ import { basename, join } from 'node:path'
 import { formatProtocolFile } from '#shared/workbench/protocolFile'
 import type { WorkbenchClient } from '#shared/workbench/workbenchClient'
 import { asOneLine } from '#platform/server/output'
-import type { Grade } from '../../library/protocolGrade'
+import type { Grade } from '../../library/protocolGrade.ts'
 import { isHiddenFile } from '#platform/server/systemFiles'
-import { cannotWrite, isSure, reportLines, writeOutput } from './checkOutput'
-import { StartError } from '../startError'
-import type { Submission } from './submissions/submissions'
+import { cannotWrite, isSure, reportLines, writeOutput } from './checkOutput.ts'
+import { StartError } from '../startError.ts'
+import type { Submission } from './submissions/submissions.ts'
 
 /** The characters of a student's name and id in a file name. At four bytes each, they fit the usual 255 bytes. */
 const MAX_NAME_LENGTH = 55

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { programFile } from '#scripts/build/testPrograms.mjs'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { folderWith } from '../../testing/submissions'
+import { folderWith } from '../../testing/submissions.ts'
 
 const TASK = `format = 1\ntitle = "T"\nmodel = "crash"\nnodes = 3\ngoal = "value"\nattacks = ["crash"]\nruns = 30\ntask = "T"\nstarter = "//"
 stages = [{ name = "All", points = 5 }, { name = "Calm", points = 2, attacks = [] }]`

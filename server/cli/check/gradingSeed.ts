@@ -6,9 +6,9 @@ import { dirname, join, resolve } from 'node:path'
 import { toCsv, toCsvLine } from '#shared/text/csv'
 import { PRIVATE_MODE } from '#platform/server/atomicFile'
 import { retryWhileLocked } from '#platform/server/lockedFiles'
-import { MAX_SEED } from '../../library/protocolOptions'
-import type { Search } from '../../library/protocolOptions'
-import { cannotWrite } from './checkOutput'
+import { MAX_SEED } from '../../library/protocolOptions.ts'
+import type { Search } from '../../library/protocolOptions.ts'
+import { cannotWrite } from './checkOutput.ts'
 
 /** It ends in .csv, so it is not taken for a submission if it lies among them. */
 const SEEDS_FILE = 'grading-seeds.csv'

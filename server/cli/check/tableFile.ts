@@ -4,7 +4,7 @@ import { appendFile, rm } from 'node:fs/promises'
 import { writeUserFile } from '#platform/server/atomicFile'
 import { retryWhileLocked } from '#platform/server/lockedFiles'
 import { RetriedFile } from '#platform/server/retriedFile'
-import { cannotWrite } from './checkOutput'
+import { cannotWrite } from './checkOutput.ts'
 
 export class TableFile {
   readonly #file: RetriedFile<string>

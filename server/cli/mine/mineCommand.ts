@@ -2,13 +2,13 @@
 import type { ScanName } from '#shared/space'
 import { SCAN_MODES } from '#node/plots/sampling'
 import { expandHome } from '#platform/server/homePath'
-import { formatFlags, HELP_FLAG, readFlags } from '../options/flags'
-import type { FlagTable } from '../options/flags'
-import { warnOfIgnoredVariables } from '../options/ignoredVariables'
-import { LOG_FLAG, readLogLevel } from '../nodeLog'
-import type { LogLevel } from '../nodeLog'
-import { readChoice, readPlot } from '../options/optionValues'
-import { StartError } from '../startError'
+import { formatFlags, HELP_FLAG, readFlags } from '../options/flags.ts'
+import type { FlagTable } from '../options/flags.ts'
+import { warnOfIgnoredVariables } from '../options/ignoredVariables.ts'
+import { LOG_FLAG, readLogLevel } from '../nodeLog.ts'
+import type { LogLevel } from '../nodeLog.ts'
+import { readChoice, readPlot } from '../options/optionValues.ts'
+import { StartError } from '../startError.ts'
 
 const MINE_FLAGS = {
   plot: {

@@ -3,8 +3,8 @@
  * from the original design of the proof-of-space miner.
  */
 import { cleanPastedHex } from '#core/encoding/pastedText'
-import { parseSettingsJson } from '../options/settingsJson'
-import { StartError } from '../startError'
+import { parseSettingsJson } from '../options/settingsJson.ts'
+import { StartError } from '../startError.ts'
 
 export interface MinerSettings {
   /** The folder that holds the plots. */

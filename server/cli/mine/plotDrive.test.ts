@@ -3,15 +3,15 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, unlinkSync, 
 import { dirname, join } from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { findRoom } from '../../node/roomDiscovery'
-import { EVENTUALLY, printedErrors, startCommand, testDisk } from '../../testing/fullDisk'
-import { scratchFolder } from '../../testing/released'
+import { findRoom } from '../../node/roomDiscovery.ts'
+import { EVENTUALLY, printedErrors, startCommand, testDisk } from '../../testing/fullDisk.ts'
+import { scratchFolder } from '../../testing/released.ts'
 import { hasSmallDisks } from '#scripts/test/fixtures/smallDisk'
-import { testnet } from '../../testing/testnet'
-import { mine } from './miner'
-import { checkDrives } from './plotDrive'
-import { PlotListWriter } from './plotList'
-import type { MinerPaths } from './plotList'
+import { testnet } from '../../testing/testnet.ts'
+import { mine } from './miner.ts'
+import { checkDrives } from './plotDrive.ts'
+import { PlotListWriter } from './plotList.ts'
+import type { MinerPaths } from './plotList.ts'
 
 const SLOW = { tags: 'slow', timeout: scaledTimeout(240_000) }
 

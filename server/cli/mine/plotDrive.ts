@@ -5,10 +5,10 @@
 import { statSync } from 'node:fs'
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { isPlotFolderName } from '../../threads/plotTotal'
-import { StartError } from '../startError'
-import { listFiles, readPlotList } from './plotList'
-import type { MinerPaths, PlotList } from './plotList'
+import { isPlotFolderName } from '../../threads/plotTotal.ts'
+import { StartError } from '../startError.ts'
+import { listFiles, readPlotList } from './plotList.ts'
+import type { MinerPaths, PlotList } from './plotList.ts'
 
 /** The folder within `PlotDirectory` that holds the chain and the watermark. */
 export const CHAIN_FOLDER = 'chain'

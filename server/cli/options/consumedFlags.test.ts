@@ -1,13 +1,13 @@
 /** Gives each command the variables that npm sets when it takes a flag for itself. */
 import { afterEach, expect, it, vi } from 'vitest'
-import { readTestnetArguments } from '../../testnet/command'
-import { readAgentOptions } from '../agent/agentCommand'
-import { runCheckCommand } from '../check/checkCommand'
-import { readMineOptions } from '../mine/mineCommand'
-import { readOptions } from './options'
-import { readAllowedHosts, readFamily, readInvited } from './optionValues'
-import { readPageOptions } from '../pageCommand'
-import { readTryOptions } from '../agent/tryOptions'
+import { readTestnetArguments } from '../../testnet/command.ts'
+import { readAgentOptions } from '../agent/agentCommand.ts'
+import { runCheckCommand } from '../check/checkCommand.ts'
+import { readMineOptions } from '../mine/mineCommand.ts'
+import { readOptions } from './options.ts'
+import { readAllowedHosts, readFamily, readInvited } from './optionValues.ts'
+import { readPageOptions } from '../pageCommand.ts'
+import { readTryOptions } from '../agent/tryOptions.ts'
 
 const START = { npm_lifecycle_event: 'start', npm_package_name: 'quorumble' }
 

@@ -1,10 +1,10 @@
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { readAgentOptions } from '../agent/agentCommand'
-import { readMineOptions } from '../mine/mineCommand'
-import { readOptions } from './options'
-import { readPageOptions } from '../pageCommand'
+import { readAgentOptions } from '../agent/agentCommand.ts'
+import { readMineOptions } from '../mine/mineCommand.ts'
+import { readOptions } from './options.ts'
+import { readPageOptions } from '../pageCommand.ts'
 
 it.each([
   [['--prot', '9000'], "Unknown option '--prot'. Did you mean --port?"],

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { MAX_ICE_SERVERS } from '#shared/iceServers'
-import { readOptions } from './options'
-import { StartError } from '../startError'
+import { readOptions } from './options.ts'
+import { StartError } from '../startError.ts'
 
 const read = (urls: string[], env = {}) =>
   readOptions(

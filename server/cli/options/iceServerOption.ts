@@ -5,11 +5,11 @@
 import { isIP } from 'node:net'
 import { domainToASCII } from 'node:url'
 import { MAX_ICE_SERVERS } from '#shared/iceServers'
-import type { IceServerSetting } from '../../http/iceServers'
-import type { Environment } from './flags'
-import { StartError } from '../startError'
-import { readSecretFile } from './secretFile'
-import { readPathVariable, warnOfQuotedSecret } from './variables'
+import type { IceServerSetting } from '../../http/iceServers.ts'
+import type { Environment } from './flags.ts'
+import { StartError } from '../startError.ts'
+import { readSecretFile } from './secretFile.ts'
+import { readPathVariable, warnOfQuotedSecret } from './variables.ts'
 
 /** Maximum size of a TURN user name or password. STUN limits a user name to this many bytes. */
 const MAX_CREDENTIAL_BYTES = 508

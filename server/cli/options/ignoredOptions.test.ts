@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { readOptions } from './options'
-import { ignoredOptionsWarning } from './ignoredOptions'
+import { readOptions } from './options.ts'
+import { ignoredOptionsWarning } from './ignoredOptions.ts'
 
 const KEY = 'ab'.repeat(32)
 const ROOM = {

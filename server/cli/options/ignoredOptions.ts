@@ -4,8 +4,8 @@
  */
 import { withoutPassword } from '#shared/proxyPassword'
 import type { RoomRules } from '#shared/views/room'
-import type { GenesisOptions } from '../../node/firstGenesis'
-import type { ServerOptions } from './options'
+import type { GenesisOptions } from '../../node/firstGenesis.ts'
+import type { ServerOptions } from './options.ts'
 
 type RequestedOptions = GenesisOptions & Pick<ServerOptions, 'join'>
 type CurrentRules = Pick<RoomRules, 'membership' | 'leakAfter' | 'blockIntervalMs'> & {

@@ -1,10 +1,10 @@
 /** Warns about environment variables that are set, but that a command does not read. */
 import { printError } from '#platform/server/output'
 import { closestName } from '#platform/server/argumentErrors'
-import type { FlagTable } from './flags'
-import { SERVER_FLAGS } from './serverFlags'
-import { readVariable } from './variables'
-import type { Environment } from './variables'
+import type { FlagTable } from './flags.ts'
+import { SERVER_FLAGS } from './serverFlags.ts'
+import { readVariable } from './variables.ts'
+import type { Environment } from './variables.ts'
 
 const PREFIX = 'QUORUMBLE_'
 const SECRET_VARIABLES = ['PASSPHRASE', 'PASSPHRASE_FILE', 'TURN_SECRET', 'TURN_SECRET_FILE'].map(name => PREFIX + name)

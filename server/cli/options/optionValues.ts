@@ -6,7 +6,7 @@ import { RECOVERY_MODES } from '#core/consensus/recoveryMode'
 import type { RecoveryMode } from '#core/consensus/recoveryMode'
 import { DEFAULT_COMMITTEE_SIZE, MAX_AGENT_SPACE_BYTES, MAX_VALIDATORS, PLOT_BYTES } from '#core/limits'
 import { cleanPastedHex } from '#core/encoding/pastedText'
-import { StartError } from '../startError'
+import { StartError } from '../startError.ts'
 
 export interface FamilyOption {
   name: string

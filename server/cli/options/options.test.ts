@@ -4,10 +4,10 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { createGenesis, minLeakHeights } from '#core/chain/genesis'
 import { MAX_LEAK_HEIGHTS } from '#core/limits'
-import { LEAK_HEIGHTS } from './optionValues'
-import { readOptions } from './options'
-import { HELP } from './serverFlags'
-import { StartError } from '../startError'
+import { LEAK_HEIGHTS } from './optionValues.ts'
+import { readOptions } from './options.ts'
+import { HELP } from './serverFlags.ts'
+import { StartError } from '../startError.ts'
 
 describe('readOptions', () => {
   it('has working defaults for all options', () => {

@@ -4,14 +4,14 @@
  */
 import type { ConflictRule } from '#shared/views/room'
 import type { RecoveryMode } from '#core/consensus/recoveryMode'
-import { splitPaths } from '../../apps/appOption'
-import { readPublicUrl } from '../../address/publicUrl'
-import type { IceServerSetting } from '../../http/iceServers'
-import { readFlags } from './flags'
-import type { Environment } from './flags'
-import { readIceServers } from './iceServerOption'
-import { readLogLevel } from '../nodeLog'
-import type { LogLevel } from '../nodeLog'
+import { splitPaths } from '../../apps/appOption.ts'
+import { readPublicUrl } from '../../address/publicUrl.ts'
+import type { IceServerSetting } from '../../http/iceServers.ts'
+import { readFlags } from './flags.ts'
+import type { Environment } from './flags.ts'
+import { readIceServers } from './iceServerOption.ts'
+import { readLogLevel } from '../nodeLog.ts'
+import type { LogLevel } from '../nodeLog.ts'
 import {
   readAllowedHosts,
   readForcedRestartDelay,
@@ -29,12 +29,12 @@ import {
   readRecovery,
   readRole,
   readTransfer
-} from './optionValues'
-import type { FamilyOption, Guest, Membership, Role, Transfer } from './optionValues'
-import { readPassphrase } from './passphraseOption'
-import { DEFAULT_DATA_DIRECTORY, SERVER_FLAGS } from './serverFlags'
-import { StartError } from '../startError'
-import { requireUserFolder, stateFolder } from '../userFolder'
+} from './optionValues.ts'
+import type { FamilyOption, Guest, Membership, Role, Transfer } from './optionValues.ts'
+import { readPassphrase } from './passphraseOption.ts'
+import { DEFAULT_DATA_DIRECTORY, SERVER_FLAGS } from './serverFlags.ts'
+import { StartError } from '../startError.ts'
+import { requireUserFolder, stateFolder } from '../userFolder.ts'
 
 export interface ServerOptions {
   host: string

@@ -1,9 +1,9 @@
 /** Reads the passphrase of the server's key from the environment, or from the file that it names. */
 import { printError } from '#platform/server/output'
-import type { Environment } from './flags'
-import { readSecretFile } from './secretFile'
-import { StartError } from '../startError'
-import { readPathVariable, unquote, warnOfQuotedSecret } from './variables'
+import type { Environment } from './flags.ts'
+import { readSecretFile } from './secretFile.ts'
+import { StartError } from '../startError.ts'
+import { readPathVariable, unquote, warnOfQuotedSecret } from './variables.ts'
 
 interface Passphrases {
   passphrase: string | null

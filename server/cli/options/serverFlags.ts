@@ -1,8 +1,8 @@
 /** The server's flags and environment variables, and the help that is derived from them. */
-import { formatFlags, HELP_FLAG } from './flags'
-import type { FlagTable } from './flags'
-import { LOG_FLAG } from '../nodeLog'
-import { COMMITTEE_SEATS, LEAK_HEIGHTS } from './optionValues'
+import { formatFlags, HELP_FLAG } from './flags.ts'
+import type { FlagTable } from './flags.ts'
+import { LOG_FLAG } from '../nodeLog.ts'
+import { COMMITTEE_SEATS, LEAK_HEIGHTS } from './optionValues.ts'
 
 /** The default data folder when the server runs from a source checkout. */
 export const DEFAULT_DATA_DIRECTORY = './data'

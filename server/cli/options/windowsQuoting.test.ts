@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { repairWindowsQuoting } from './windowsQuoting'
+import { repairWindowsQuoting } from './windowsQuoting.ts'
 
 /** Each case has the command line, the arguments into which Windows splits it, and those that were meant. */
 it.each([

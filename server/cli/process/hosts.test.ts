@@ -11,8 +11,8 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { findFreePort } from '#platform/server/freePort'
 import { which } from '#scripts/test/systemPackages.mjs'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { EVENTUALLY } from '../../testing/fullDisk'
-import { scratchFolder } from '../../testing/released'
+import { EVENTUALLY } from '../../testing/fullDisk.ts'
+import { scratchFolder } from '../../testing/released.ts'
 
 const LONG = { timeout: scaledTimeout(180_000) }
 /** util-linux's `script` gives a command a terminal. */

@@ -1,8 +1,8 @@
 /** Plays the events of each platform, including Windows, to a simulated process. */
 import { EventEmitter } from 'node:events'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { handleShutdown, STOP_TIMEOUT_MS } from './shutdown'
-import { StartError } from '../startError'
+import { handleShutdown, STOP_TIMEOUT_MS } from './shutdown.ts'
+import { StartError } from '../startError.ts'
 import { askToStop } from './stopSignals.mjs'
 
 beforeEach(() => {

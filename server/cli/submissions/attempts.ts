@@ -1,9 +1,9 @@
 /** Finds the attempt of a student that counts, and opens the archives in it. */
 import { compareText } from '#shared/contest/contestEntrants'
-import { UNDATED } from './layouts'
-import type { Student } from './studentOfEntry'
-import { filesInZip, isZip, unreadable } from './submittedFiles'
-import type { Work } from './work'
+import { UNDATED } from './layouts.ts'
+import type { Student } from './studentOfEntry.ts'
+import { filesInZip, isZip, unreadable } from './submittedFiles.ts'
+import type { Work } from './work.ts'
 
 /** The size of a student's own zip archive, inside an export or a folder. */
 const MAX_STUDENT_ARCHIVE_BYTES = 256 * 1024 * 1024

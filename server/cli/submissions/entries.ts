@@ -1,6 +1,6 @@
 /** Presents a flat list of submitted files as a tree of files and folders. */
-import { recognisePlatform } from './layouts'
-import type { SubmittedFile } from './submittedFiles'
+import { recognisePlatform } from './layouts.ts'
+import type { SubmittedFile } from './submittedFiles.ts'
 
 /** A table of grades from an earlier run, or a file that a platform or a package manager wrote. */
 const NOT_A_SUBMISSION = /\.csv$|^(?:index\.html|package(?:-lock)?\.json|submission_metadata\.yml)$/i

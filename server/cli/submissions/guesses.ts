@@ -2,13 +2,13 @@
  * The guesses about a folder whose names come from no learning platform. The teacher can overrule each with
  * `--layout`.
  */
-import { entriesOf, fileIn, onlyFolderOf } from './entries'
-import type { Entry } from './entries'
-import { readName, recognisePlatform } from './layouts'
-import type { Layout } from './layouts'
-import { GRADESCOPE_ROSTER } from './studentOfEntry'
-import { isZip, PROJECT_FOLDER } from './submittedFiles'
-import type { Work } from './work'
+import { entriesOf, fileIn, onlyFolderOf } from './entries.ts'
+import type { Entry } from './entries.ts'
+import { readName, recognisePlatform } from './layouts.ts'
+import type { Layout } from './layouts.ts'
+import { GRADESCOPE_ROSTER } from './studentOfEntry.ts'
+import { isZip, PROJECT_FOLDER } from './submittedFiles.ts'
+import type { Work } from './work.ts'
 
 /** What platforms and teachers call a folder that holds a whole class. */
 const EXPORT_NAME = /submissions|export|download|gradebook|moodle|canvas|blackboard|brightspace|gradescope/i

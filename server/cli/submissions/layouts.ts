@@ -1,5 +1,5 @@
 /** The ways in which a class's submissions can be arranged, and how learning platforms name them. */
-import { isCodeOrZip, isSupport } from './submittedFiles'
+import { isCodeOrZip, isSupport } from './submittedFiles.ts'
 
 /**
  * How each platform names a file or folder in its export. Every pattern stops at its first match, because the student

@@ -1,8 +1,8 @@
 /** Turns one file or folder into the student whose work it is, once the layout is known. */
-import { fileIn, stemOf } from './entries'
-import type { Entry, PlacedFile } from './entries'
-import { readName } from './layouts'
-import type { Layout, Platform } from './layouts'
+import { fileIn, stemOf } from './entries.ts'
+import type { Entry, PlacedFile } from './entries.ts'
+import { readName } from './layouts.ts'
+import type { Layout, Platform } from './layouts.ts'
 
 /** The size of a platform's list of names. Gradescope's includes the output of its autograder. */
 const MAX_ROSTER_BYTES = 64 * 1024 * 1024

@@ -4,15 +4,15 @@
  *
  * layouts.ts recognises the platforms, guesses.ts judges other folders, and studentOfEntry.ts reads the names.
  */
-import { entriesOf, onlyFolderOf } from './entries'
-import type { Entry, PlacedFile } from './entries'
-import { exportsAmong, guessPlainLayout, looksLikeExport, repositoryPrefix } from './guesses'
-import { isPlatform, readName, recognisePlatform } from './layouts'
-import type { Layout, Platform } from './layouts'
-import { inPlainFolder, inRepository, inSection, namedByRoster, onPlatform } from './studentOfEntry'
-import type { Student } from './studentOfEntry'
-import { isZip } from './submittedFiles'
-import type { Work } from './work'
+import { entriesOf, onlyFolderOf } from './entries.ts'
+import type { Entry, PlacedFile } from './entries.ts'
+import { exportsAmong, guessPlainLayout, looksLikeExport, repositoryPrefix } from './guesses.ts'
+import { isPlatform, readName, recognisePlatform } from './layouts.ts'
+import type { Layout, Platform } from './layouts.ts'
+import { inPlainFolder, inRepository, inSection, namedByRoster, onPlatform } from './studentOfEntry.ts'
+import type { Student } from './studentOfEntry.ts'
+import { isZip } from './submittedFiles.ts'
+import type { Work } from './work.ts'
 
 /**
  * @param name the name of the folder or archive that holds the files

@@ -3,9 +3,9 @@ import { isUtf8 } from 'node:buffer'
 import { readdir, readFile, realpath, stat } from 'node:fs/promises'
 import { join, sep } from 'node:path'
 import { isSystemFile } from '#platform/server/systemFiles'
-import { StartError } from '../startError'
-import { listZip } from './zipArchive'
-import type { ZipEntry } from './zipArchive'
+import { StartError } from '../startError.ts'
+import { listZip } from './zipArchive.ts'
+import type { ZipEntry } from './zipArchive.ts'
 
 /** The size of a zip archive, which `quorumble check` holds in memory. */
 export const MAX_ARCHIVE_BYTES = 1024 * 1024 * 1024

@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
-import { scratchFolder } from '../../testing/released'
-import { expandWildcards } from './wildcards'
+import { scratchFolder } from '../../testing/released.ts'
+import { expandWildcards } from './wildcards.ts'
 
 const FILES = ['a.js', 'B (1).JS', '._a.js', 'Thumbs.db', 'ada/p.js', 'ben/src/p.js', '__MACOSX/p.js']
 

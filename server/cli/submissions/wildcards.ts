@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { dirname, join, relative, sep } from 'node:path'
 import { escapePath, glob } from 'tinyglobby'
-import { hasWildcard, isClutter } from './submittedFiles'
+import { hasWildcard, isClutter } from './submittedFiles.ts'
 
 /**
  * `*` and `?` match within one name, in any case, and `**` matches any number of folders. They skip what

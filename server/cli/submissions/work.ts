@@ -1,5 +1,5 @@
-import type { Entry } from './entries'
-import type { WorkNoun } from './submittedFiles'
+import type { Entry } from './entries.ts'
+import type { WorkNoun } from './submittedFiles.ts'
 
 /** What students hand in: a protocol for `quorumble check`, or an agent for `quorumble try`. */
 export interface Work {

@@ -12,7 +12,7 @@ import {
   ZipReader
 } from '@zip.js/zip.js/lib/zip-core-native.js'
 import type { Entry, FileEntry, ZipReaderConstructorOptions, ZipReaderGetEntriesOptions } from '@zip.js/zip.js'
-import { StartError } from '../startError'
+import { StartError } from '../startError.ts'
 
 /** The entries in a zip archive, enough for a class that hands in its `node_modules`. */
 const MAX_ENTRIES = 500_000

@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { encodeWatermark } from '#node/storage/store/watermarkStore'
 import { writeStamped } from '#platform/server/stampedFile'
-import { printedErrors } from '../../testing/fullDisk'
-import { scratchFolder } from '../../testing/released'
-import { readOriginMark } from './originMark'
-import { OutsideCounts } from './outsideCounts'
-import { RestoreGuard } from './restoreGuard'
+import { printedErrors } from '../../testing/fullDisk.ts'
+import { scratchFolder } from '../../testing/released.ts'
+import { readOriginMark } from './originMark.ts'
+import { OutsideCounts } from './outsideCounts.ts'
+import { RestoreGuard } from './restoreGuard.ts'
 
 /** Two copies as release 0.10.0 leaves them: `live` has 90 vote records, and `backup` has 50. */
 async function twoCopies() {

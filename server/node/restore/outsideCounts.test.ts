@@ -1,8 +1,8 @@
 import { cpSync, mkdirSync, readdirSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { scratchFolder } from '../../testing/released'
-import { MAX_OUTSIDE_COUNTS, OutsideCounts } from './outsideCounts'
+import { scratchFolder } from '../../testing/released.ts'
+import { MAX_OUTSIDE_COUNTS, OutsideCounts } from './outsideCounts.ts'
 
 const COUNT = { votes: 7, isExact: true, branch: 3 }
 

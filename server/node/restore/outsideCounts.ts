@@ -6,9 +6,9 @@ import { mkdir, readdir, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describeWriteFailure } from '#platform/server/atomicFile'
 import { readStamped, writeStamped } from '#platform/server/stampedFile'
-import { StartError } from '../../cli/startError'
-import { refuseUnreadable } from '../permissions'
-import type { OutsideCount } from './restoreEvidence'
+import { StartError } from '../../cli/startError.ts'
+import { refuseUnreadable } from '../permissions.ts'
+import type { OutsideCount } from './restoreEvidence.ts'
 
 /** The most rooms whose counts are kept. Each class has a new room, and those that ran longest ago go first. */
 export const MAX_OUTSIDE_COUNTS = 256

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { restoreShownBy } from './restoreEvidence'
+import { restoreShownBy } from './restoreEvidence.ts'
 
 const ORIGINAL = { restore: null, isOriginal: true, branch: 0 }
 const COPY = { restore: null, isOriginal: false, branch: 0 }

@@ -4,11 +4,11 @@ import { cpSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { exportOrImport } from '../../cli/backup/exportImport'
-import { readOptions } from '../../cli/options/options'
-import { startNode } from '../../library/library'
-import { POLL, serve } from '../../testing/inProcessServer'
-import { scratchFolder } from '../../testing/released'
+import { exportOrImport } from '../../cli/backup/exportImport.ts'
+import { readOptions } from '../../cli/options/options.ts'
+import { startNode } from '../../library/library.ts'
+import { POLL, serve } from '../../testing/inProcessServer.ts'
+import { scratchFolder } from '../../testing/released.ts'
 
 vi.setConfig({ testTimeout: scaledTimeout(180_000) })
 

@@ -6,12 +6,12 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { newestRecord } from '#node/storage/store/watermarkStore'
 import { printError } from '#platform/server/output'
-import type { ServerOptions } from '../../cli/options/options'
-import { WATERMARKS_FOLDER } from '../dataDirectory'
-import { markAsRestored, writeOriginMark } from './originMark'
-import { OutsideCounts } from './outsideCounts'
-import { branchShownBy, restoreShownBy } from './restoreEvidence'
-import type { OriginMark, RestoreEvidence, RestoreKind } from './restoreEvidence'
+import type { ServerOptions } from '../../cli/options/options.ts'
+import { WATERMARKS_FOLDER } from '../dataDirectory.ts'
+import { markAsRestored, writeOriginMark } from './originMark.ts'
+import { OutsideCounts } from './outsideCounts.ts'
+import { branchShownBy, restoreShownBy } from './restoreEvidence.ts'
+import type { OriginMark, RestoreEvidence, RestoreKind } from './restoreEvidence.ts'
 
 /** How often the count outside the data folder catches up. No vote waits for it. */
 const COUNT_INTERVAL_MS = 2000

@@ -9,8 +9,8 @@
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '#core/limits'
 import type { Personality, PersonalityType } from '#core/opinions/personalities'
 import { PERSONALITY_TYPES } from '#core/opinions/personalities'
-import { MEME_STRATEGIES, RELATIONSHIP_STRATEGIES } from './config'
-import type { MemeStrategy, ProducerConfig, RelationshipStrategy } from './config'
+import { MEME_STRATEGIES, RELATIONSHIP_STRATEGIES } from './config.ts'
+import type { MemeStrategy, ProducerConfig, RelationshipStrategy } from './config.ts'
 
 /**
  * The longest wait between its own blocks that an agent can configure (one hour). An agent that

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseConfig } from './toml'
+import { parseConfig } from './toml.ts'
 
 it.each([
   ['name = “Moth”', 'curly quotes'],

@@ -7,12 +7,12 @@ import { parse, stringify, TomlError } from 'smol-toml'
 import { checkDisplayName } from '#core/text/displayName'
 import { checkPersonality, PERSONALITY_TYPES, personalityOf } from '#core/opinions/personalities'
 import type { Personality, PersonalityType } from '#core/opinions/personalities'
-import { findKeyLine, setTomlValue } from './tomlLines'
-import { DEFAULT_CONFIG } from './config'
-import { explainSyntaxError } from './syntaxHints'
-import { CONFIG_KEYS, configKeyPath } from './schema'
-import type { ProducerConfig } from './config'
-import type { ConfigKey } from './schema'
+import { findKeyLine, setTomlValue } from './tomlLines.ts'
+import { DEFAULT_CONFIG } from './config.ts'
+import { explainSyntaxError } from './syntaxHints.ts'
+import { CONFIG_KEYS, configKeyPath } from './schema.ts'
+import type { ProducerConfig } from './config.ts'
+import type { ConfigKey } from './schema.ts'
 
 /**
  * The maximum length of a configuration file, in characters. A file with every key and comment has

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { findKeyLine, setTomlValue } from './tomlLines'
+import { findKeyLine, setTomlValue } from './tomlLines.ts'
 
 describe('TOML line lookup and editing', () => {
   const TEXT = 'a = 1\n[t]\n# b = 0\n  b = "x = y" # why\n[u.v]\nc = [\n 1 ]\n'

@@ -3,7 +3,7 @@
  * artwork in src/app/room/memes/art, and lengths are in units of its 1000 × 1000 canvas.
  */
 import type { MemeLayer, MemePicture } from '#shared/social/memes'
-import { marked } from './mark'
+import { marked } from './mark.ts'
 
 /** Returns a number below a bound, and the same one for the same label. */
 type SeededRandom = (label: string, below: number) => number

@@ -9,7 +9,7 @@ import {
   MAX_SCRIPT_MEME_LENGTH,
   MAX_TRANSFERS,
   MAX_GESTURES
-} from './decision'
+} from './decision.ts'
 
 const BOUNDS = { personality: personalityOf('lawful'), spendLeft: 1000 }
 const KEY = 'ab'.repeat(32)

@@ -9,10 +9,10 @@ import { MAX_MEME_REFERENCES, MAX_MEME_TAGS, MAX_MEME_TARGETS } from '#core/limi
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 import type { Personality } from '#core/opinions/personalities'
-import { SCENES, STICKERS } from '../pictures/scenes'
-import type { SceneName, StickerName } from '../pictures/scenes'
-import { nearestSquare } from './tasteMap'
-import type { Square } from './tasteMap'
+import { SCENES, STICKERS } from '../pictures/scenes.ts'
+import type { SceneName, StickerName } from '../pictures/scenes.ts'
+import { nearestSquare } from './tasteMap.ts'
+import type { Square } from './tasteMap.ts'
 
 export const ORDERINGS = ['fee', 'age', 'own', 'small'] as const
 export type Ordering = (typeof ORDERINGS)[number]

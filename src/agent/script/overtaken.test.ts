@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { wasOvertaken } from './overtaken'
+import { wasOvertaken } from './overtaken.ts'
 
 const view = {
   social: {

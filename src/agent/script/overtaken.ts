@@ -3,7 +3,7 @@
  * do the same thing before its request arrives, and the script cannot see that coming.
  */
 import type { TransactionIntent } from '#shared/api'
-import type { ScriptView } from './view'
+import type { ScriptView } from './view.ts'
 
 const ALREADY_DONE_OR_CLOSED = new Set([
   'already-reacted',

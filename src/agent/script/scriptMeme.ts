@@ -1,11 +1,11 @@
 /** Draws the meme that a script asks for. A picture looks like its place on the map of tastes. */
 import type { MemeDraft, MemePicture } from '#shared/social/memes'
-import { checksumOf } from '../pictures/mark'
-import { pictureOf, SCENES } from '../pictures/scenes'
-import type { SceneName, StickerName } from '../pictures/scenes'
-import type { ScriptMeme } from './decision'
-import { MAP_SIZE } from './tasteMap'
-import type { Square } from './tasteMap'
+import { checksumOf } from '../pictures/mark.ts'
+import { pictureOf, SCENES } from '../pictures/scenes.ts'
+import type { SceneName, StickerName } from '../pictures/scenes.ts'
+import type { ScriptMeme } from './decision.ts'
+import { MAP_SIZE } from './tasteMap.ts'
+import type { Square } from './tasteMap.ts'
 
 type Look = readonly [scene: SceneName, sticker: StickerName, ...lines: string[]]
 

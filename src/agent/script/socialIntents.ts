@@ -1,7 +1,7 @@
 /** Turns a script's social decision into requests for transactions, in a room and in a match. */
 import type { TransactionIntent } from '#shared/api'
 import type { AllianceTermsView } from '#shared/social/alliances'
-import type { SocialDecision } from './decision'
+import type { SocialDecision } from './decision.ts'
 
 export const answerIntent = (alliance: string, accept: boolean): TransactionIntent => ({
   kind: accept ? 'accept-alliance' : 'decline-alliance',

@@ -6,8 +6,8 @@
 
 import type { ConflictChoice, SeenConflict } from '#shared/social/conflicts'
 import type { Personality } from '#core/opinions/personalities'
-import type { Favour, SeenBacking } from './backing'
-import type { Square } from './tasteMap'
+import type { Favour, SeenBacking } from './backing.ts'
+import type { Square } from './tasteMap.ts'
 
 /**
  * The heap limit for one script call. The view and the built-in objects use about a third of a MiB

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { CAST } from '#shared/social/bots'
 import type { CastMember } from '#shared/social/bots'
-import { botActions, objectionTo } from './botBehaviour'
-import type { BotSituation } from './botBehaviour'
-import { alliance, backing, moment, otherAgent, seenMeme } from './testing/moments'
-import type { OtherAgent, SocialMoment } from './view'
+import { botActions, objectionTo } from './botBehaviour.ts'
+import type { BotSituation } from './botBehaviour.ts'
+import { alliance, backing, moment, otherAgent, seenMeme } from './testing/moments.ts'
+import type { OtherAgent, SocialMoment } from './view.ts'
 
 const [giggle, diva, baron] = CAST as [CastMember, CastMember, CastMember]
 const key = (digit: string): string => digit.repeat(64)

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import type { SeenConflict } from '#shared/social/conflicts'
 import { CAST } from '#shared/social/bots'
 import { personalityOf } from '#core/opinions/personalities'
-import { DEFAULT_CONFIG } from '../config/config'
-import { opinionIntents, opinionOn } from './conflictOpinion'
-import { SocialCycle } from './cycle'
-import { moment, otherAgent, random } from './testing/moments'
+import { DEFAULT_CONFIG } from '../config/config.ts'
+import { opinionIntents, opinionOn } from './conflictOpinion.ts'
+import { SocialCycle } from './cycle.ts'
+import { moment, otherAgent, random } from './testing/moments.ts'
 
 const lie = (id: string, mayJudge = true): SeenConflict => ({
   id,

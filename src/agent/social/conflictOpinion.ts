@@ -5,8 +5,8 @@
 import type { TransactionIntent } from '#shared/api'
 import type { ConflictChoice, SeenConflict } from '#shared/social/conflicts'
 import type { Personality } from '#core/opinions/personalities'
-import { byKey } from './relations'
-import type { SocialMoment } from './view'
+import { byKey } from './relations.ts'
+import type { SocialMoment } from './view.ts'
 
 /** The most opinions that an agent gives per height, so that disputes cannot crowd out its other transactions. */
 const MAX_OPINIONS_PER_HEIGHT = 2

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { TransactionIntent } from '#shared/api'
-import { DEFAULT_CONFIG } from '../config/config'
-import type { ProducerConfig } from '../config/config'
-import { MAX_INTENTS_PER_HEIGHT, MEME_INTERVAL_BLOCKS, SocialCycle } from './cycle'
-import { alliance, random, moment, otherAgent, seenMeme } from './testing/moments'
-import type { SocialMoment } from './view'
+import { DEFAULT_CONFIG } from '../config/config.ts'
+import type { ProducerConfig } from '../config/config.ts'
+import { MAX_INTENTS_PER_HEIGHT, MEME_INTERVAL_BLOCKS, SocialCycle } from './cycle.ts'
+import { alliance, random, moment, otherAgent, seenMeme } from './testing/moments.ts'
+import type { SocialMoment } from './view.ts'
 
 const configOf = (
   meme: Partial<ProducerConfig['meme']>,

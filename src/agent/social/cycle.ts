@@ -8,16 +8,16 @@
  */
 import type { TransactionIntent } from '#shared/api'
 import type { MemeDraft } from '#shared/social/memes'
-import { PROPOSE_ABOVE, suggestAllies } from '../allies'
-import type { Candidate, Suggestion } from '../allies'
-import type { MemeStrategy, ProducerConfig } from '../config/config'
-import { opinionIntents } from './conflictOpinion'
-import { memeEffectiveness, socialEffectiveness, weakestArea, EFFECTIVENESS_WINDOW_BLOCKS } from './effectiveness'
-import type { Effectiveness } from './effectiveness'
-import { chooseFavour } from './favours'
-import type { Restraint, SocialStatus, SocialLogEntry } from './status'
-import { makeMeme, PLAIN_STRATEGIES, preferencesOf } from './memeGenerator'
-import type { DraftContext, PlainStrategy, Preference, Rewards } from './memeGenerator'
+import { PROPOSE_ABOVE, suggestAllies } from '../allies.ts'
+import type { Candidate, Suggestion } from '../allies.ts'
+import type { MemeStrategy, ProducerConfig } from '../config/config.ts'
+import { opinionIntents } from './conflictOpinion.ts'
+import { memeEffectiveness, socialEffectiveness, weakestArea, EFFECTIVENESS_WINDOW_BLOCKS } from './effectiveness.ts'
+import type { Effectiveness } from './effectiveness.ts'
+import { chooseFavour } from './favours.ts'
+import type { Restraint, SocialStatus, SocialLogEntry } from './status.ts'
+import { makeMeme, PLAIN_STRATEGIES, preferencesOf } from './memeGenerator.ts'
+import type { DraftContext, PlainStrategy, Preference, Rewards } from './memeGenerator.ts'
 import {
   allianceToLeave,
   byKey,
@@ -26,9 +26,9 @@ import {
   obstacleToAsking,
   presentAgents,
   reactionByTaste
-} from './relations'
-import type { Obstacle } from './relations'
-import type { OtherAgent, SeededRandom, SeenAlliance, SocialMoment } from './view'
+} from './relations.ts'
+import type { Obstacle } from './relations.ts'
+import type { OtherAgent, SeededRandom, SeenAlliance, SocialMoment } from './view.ts'
 
 /**
  * The minimum number of blocks between two memes by one agent. It limits a room of 30 agents to

@@ -2,7 +2,7 @@
  * Measures how well an agent's social behaviour has worked recently, as three scores in permille.
  * An agent with low influence adjusts the behaviour with the lowest score.
  */
-import type { SocialMoment } from './view'
+import type { SocialMoment } from './view.ts'
 
 /** The number of recent heights that the scores cover. */
 export const EFFECTIVENESS_WINDOW_BLOCKS = 32

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { DEFAULT_CONFIG } from '../config/config'
-import type { SeenBacking } from '../script/backing'
-import { SocialCycle } from './cycle'
-import { chooseFavour, FAVOUR_PATIENCE_BLOCKS } from './favours'
-import { backing, moment, random, seenMeme } from './testing/moments'
-import type { SeenMeme } from './view'
+import { DEFAULT_CONFIG } from '../config/config.ts'
+import type { SeenBacking } from '../script/backing.ts'
+import { SocialCycle } from './cycle.ts'
+import { chooseFavour, FAVOUR_PATIENCE_BLOCKS } from './favours.ts'
+import { backing, moment, random, seenMeme } from './testing/moments.ts'
+import type { SeenMeme } from './view.ts'
 
 const NOW = 100
 /** The memes a, b and c are by the agents 1, 2 and 3. */

@@ -4,10 +4,10 @@
  * that it needs to remember is on the chain.
  */
 import { ENDORSEMENT_BLOCKS, MAX_ENDORSEMENTS_PER_LENDER, MAX_REACTIONS } from '#core/limits'
-import { chanceOf, shareLent } from '../script/backing'
-import type { Favour, SeenBacking } from '../script/backing'
-import { reactionByTaste } from './relations'
-import type { SeenMeme, SocialMoment } from './view'
+import { chanceOf, shareLent } from '../script/backing.ts'
+import type { Favour, SeenBacking } from '../script/backing.ts'
+import { reactionByTaste } from './relations.ts'
+import type { SeenMeme, SocialMoment } from './view.ts'
 
 /** The blocks that an author has to return a favour. The agent publishes a meme or two in that time. */
 export const FAVOUR_PATIENCE_BLOCKS = 12

@@ -1,16 +1,23 @@
 import { describe, expect, it } from 'vitest'
 import type { MemeDraft, MemePicture } from '#shared/social/memes'
-import { DEFAULT_CONFIG, MEME_STRATEGIES } from '../config/config'
-import type { MemeStrategy } from '../config/config'
-import { chooseArm, makeMeme, MAX_MEME_ATTEMPTS, PLAIN_STRATEGIES, preferencesOf, trendingTags } from './memeGenerator'
-import type { DraftContext, PlainStrategy, Rewards } from './memeGenerator'
-import { catchphraseOf } from './memeGeneratorChoice'
-import { JOKES, VOICES } from './memeGeneratorJokes'
-import { isAutomatic } from '../pictures/mark'
-import { SCENES } from '../pictures/scenes'
-import { TOPICS } from './memeGeneratorTopics'
-import type { Happening, RoomNews, Topic } from './view'
-import { random, moment, otherAgent } from './testing/moments'
+import { DEFAULT_CONFIG, MEME_STRATEGIES } from '../config/config.ts'
+import type { MemeStrategy } from '../config/config.ts'
+import {
+  chooseArm,
+  makeMeme,
+  MAX_MEME_ATTEMPTS,
+  PLAIN_STRATEGIES,
+  preferencesOf,
+  trendingTags
+} from './memeGenerator.ts'
+import type { DraftContext, PlainStrategy, Rewards } from './memeGenerator.ts'
+import { catchphraseOf } from './memeGeneratorChoice.ts'
+import { JOKES, VOICES } from './memeGeneratorJokes.ts'
+import { isAutomatic } from '../pictures/mark.ts'
+import { SCENES } from '../pictures/scenes.ts'
+import { TOPICS } from './memeGeneratorTopics.ts'
+import type { Happening, RoomNews, Topic } from './view.ts'
+import { random, moment, otherAgent } from './testing/moments.ts'
 
 const NO_REWARDS = Object.fromEntries(PLAIN_STRATEGIES.map(name => [name, { points: 0, memes: 0 }])) as Rewards
 const config = { ...DEFAULT_CONFIG.meme, qualityThreshold: 500 }

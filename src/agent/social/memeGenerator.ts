@@ -7,12 +7,12 @@
 import type { MemeDraft } from '#shared/social/memes'
 import { MAX_MEME_TAGS, MAX_MEME_TARGETS } from '#core/limits'
 import type { PersonalityType } from '#core/opinions/personalities'
-import type { MemeStrategy, ProducerConfig } from '../config/config'
-import { MEME_PREFERENCES } from '../memeReaction'
-import { chooseJoke } from './memeGeneratorChoice'
-import { pictureOf } from '../pictures/scenes'
-import { fillIn, TOPICS } from './memeGeneratorTopics'
-import type { Happening, OtherAgent, RoomNews, SeededRandom, SocialMoment } from './view'
+import type { MemeStrategy, ProducerConfig } from '../config/config.ts'
+import { MEME_PREFERENCES } from '../memeReaction.ts'
+import { chooseJoke } from './memeGeneratorChoice.ts'
+import { pictureOf } from '../pictures/scenes.ts'
+import { fillIn, TOPICS } from './memeGeneratorTopics.ts'
+import type { Happening, OtherAgent, RoomNews, SeededRandom, SocialMoment } from './view.ts'
 
 /** The number of drafts to try before giving up. */
 export const MAX_MEME_ATTEMPTS = 6

@@ -1,11 +1,11 @@
 /** Chooses what to joke about and which joke to tell, avoiding what the room has seen lately. */
 import type { PersonalityType } from '#core/opinions/personalities'
-import { JOKES, VOICES } from './memeGeneratorJokes'
-import type { Joke } from './memeGeneratorJokes'
-import { checksumOf } from '../pictures/mark'
-import { SCENES } from '../pictures/scenes'
-import { fillIn, TOPICS } from './memeGeneratorTopics'
-import type { Happening, RoomNews, SeededRandom, SocialMoment } from './view'
+import { JOKES, VOICES } from './memeGeneratorJokes.ts'
+import type { Joke } from './memeGeneratorJokes.ts'
+import { checksumOf } from '../pictures/mark.ts'
+import { SCENES } from '../pictures/scenes.ts'
+import { fillIn, TOPICS } from './memeGeneratorTopics.ts'
+import type { Happening, RoomNews, SeededRandom, SocialMoment } from './view.ts'
 
 /** What speaks for and against a joke, on the scale of a topic's `interest`. */
 const POINTS = {

@@ -4,8 +4,8 @@
  * topic has. A number never directly follows a name, because a right-to-left name would swap them.
  */
 import type { PersonalityType } from '#core/opinions/personalities'
-import type { SceneName, StickerName } from '../pictures/scenes'
-import type { Topic } from './view'
+import type { SceneName, StickerName } from '../pictures/scenes.ts'
+import type { Topic } from './view.ts'
 
 /** A scene, a sticker, and a text for each of the scene's boxes. */
 export type Joke = readonly [SceneName, StickerName, ...string[]]

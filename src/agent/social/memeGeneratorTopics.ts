@@ -1,5 +1,5 @@
 /** Describes the subjects of generated memes. */
-import type { Happening, Topic } from './view'
+import type { Happening, Topic } from './view.ts'
 
 interface TopicRow {
   /** How much the agent prefers this subject to others. Rare events rank higher. */

@@ -3,11 +3,11 @@
  * which offers it accepts and which alliances it leaves.
  */
 import type { ReactionName } from '#shared/social/memes'
-import { ACCEPT_ABOVE, compatibility, PROPOSE_ABOVE } from '../allies'
-import type { ProducerConfig, RelationshipStrategy } from '../config/config'
-import { reactionTo } from '../memeReaction'
-import type { Restraint } from './status'
-import type { OtherAgent, SeenAlliance, SeenMeme, SocialMoment } from './view'
+import { ACCEPT_ABOVE, compatibility, PROPOSE_ABOVE } from '../allies.ts'
+import type { ProducerConfig, RelationshipStrategy } from '../config/config.ts'
+import { reactionTo } from '../memeReaction.ts'
+import type { Restraint } from './status.ts'
+import type { OtherAgent, SeenAlliance, SeenMeme, SocialMoment } from './view.ts'
 
 /**
  * An agent with the "reciprocal" strategy opposes another agent when the other agent's trust in it

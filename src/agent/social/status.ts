@@ -1,8 +1,8 @@
 /** The status of an agent's automatic social behaviour, as shown to the user. */
 import type { MemeDraft } from '#shared/social/memes'
-import type { MemeStrategy } from '../config/config'
-import type { Effectiveness } from './effectiveness'
-import type { Preference } from './memeGenerator'
+import type { MemeStrategy } from '../config/config.ts'
+import type { Effectiveness } from './effectiveness.ts'
+import type { Preference } from './memeGenerator.ts'
 
 /** One entry in the agent's activity log. */
 export interface SocialLogEntry {

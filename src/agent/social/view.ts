@@ -4,8 +4,8 @@
  */
 import type { SeenConflict } from '#shared/social/conflicts'
 import type { Personality } from '#core/opinions/personalities'
-import type { MemeFacts } from '../memeReaction'
-import type { SeenBacking } from '../script/backing'
+import type { MemeFacts } from '../memeReaction.ts'
+import type { SeenBacking } from '../script/backing.ts'
 
 /**
  * Another active agent, or a light node that is present. Keys are hex, ratios are in permille, and trust ranges from −1000 to 1000.

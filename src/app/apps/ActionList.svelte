@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ChannelMessage } from '#shared/apps/channels'
   import type { Member } from '#library/frame/messages'
-  import { appText } from '../i18n/room/apps'
-  import { copiesDiffer, hasVerdictChanged, type ActionLog, type LoggedAction } from './actionLog.svelte'
+  import { appText } from '../i18n/room/apps.ts'
+  import { copiesDiffer, hasVerdictChanged, type ActionLog, type LoggedAction } from './actionLog.svelte.ts'
   import ActionRow from './ActionRow.svelte'
   import ProblemQuote from './ProblemQuote.svelte'
 

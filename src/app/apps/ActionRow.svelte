@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { appText } from '../i18n/room/apps'
-  import { copiesDiffer, type LoggedAction } from './actionLog.svelte'
+  import { appText } from '../i18n/room/apps.ts'
+  import { copiesDiffer, type LoggedAction } from './actionLog.svelte.ts'
 
   interface Props {
     action: LoggedAction

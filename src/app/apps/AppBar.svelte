@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { RoomApp } from '#shared/apps/apps'
-  import { t } from '../i18n'
-  import { appText as text } from '../i18n/room/apps'
-  import { TAB_HREFS } from '../session/navigation/sections'
-  import { appView } from '../session/appView.svelte'
+  import { t } from '../i18n/index.ts'
+  import { appText as text } from '../i18n/room/apps.ts'
+  import { TAB_HREFS } from '../session/navigation/sections.ts'
+  import { appView } from '../session/appView.svelte.ts'
 
   /** The bar above a running application. Its height is fixed, so that no text moves the application. */
   let { app }: { app: RoomApp } = $props()

@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { AppFile, RoomApp } from '#shared/apps/apps'
-  import { appText } from '../i18n/room/apps'
-  import { declaredServer } from '../session/declaredServer'
-  import { appHref } from '../session/navigation/routes'
-  import { saveFile } from '../ui/saveFile'
-  import { appNote } from './appNote'
-  import { fetchAppFile } from './appRequests'
+  import { appText } from '../i18n/room/apps.ts'
+  import { declaredServer } from '../session/declaredServer.ts'
+  import { appHref } from '../session/navigation/routes.ts'
+  import { saveFile } from '../ui/saveFile.ts'
+  import { appNote } from './appNote.ts'
+  import { fetchAppFile } from './appRequests.ts'
 
   /** One of the room's applications in the list. */
   let { app, canOpen, ontry }: { app: RoomApp; canOpen: boolean; ontry: (file: AppFile) => void } = $props()

@@ -5,11 +5,11 @@
   import type { AppSource } from '#library/host/appSource'
   import { memoryStore, type AppStore } from '#library/host/appStore'
   import type { FrameEvent } from '#library/host/frameHost'
-  import { appText } from '../i18n/room/apps'
-  import { whenServerReturns } from '../session/serverReturn'
-  import { problemOf } from './frameProblems'
-  import { hasFrozenPage } from './freezeMark'
-  import { focusApplication, runFrame } from './runFrame'
+  import { appText } from '../i18n/room/apps.ts'
+  import { whenServerReturns } from '../session/serverReturn.ts'
+  import { problemOf } from './frameProblems.ts'
+  import { hasFrozenPage } from './freezeMark.ts'
+  import { focusApplication, runFrame } from './runFrame.ts'
 
   interface Props {
     title: string

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { pickedFiles } from '../ui/pickedFiles'
+  import { pickedFiles } from '../ui/pickedFiles.ts'
 
   /** A button that asks for an HTML file. */
   let { label, onfile }: { label: string; onfile: (file: File) => void } = $props()

@@ -2,9 +2,9 @@
   import type { Snippet } from 'svelte'
   import type { ApiResult } from '#shared/apiResult'
   import type { AppFile } from '#shared/apps/apps'
-  import { appText } from '../i18n/room/apps'
-  import { whenServerReturns } from '../session/serverReturn'
-  import { fetchAppFile } from './appRequests'
+  import { appText } from '../i18n/room/apps.ts'
+  import { whenServerReturns } from '../session/serverReturn.ts'
+  import { fetchAppFile } from './appRequests.ts'
 
   /** Downloads one of the room's applications, and passes its HTML to `children`. Use `{#key}` for another `id`. */
   let { id, children }: { id: string; children: Snippet<[string]> } = $props()

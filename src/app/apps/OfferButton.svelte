@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { ApiResult } from '#shared/apiResult'
   import type { AppFile } from '#shared/apps/apps'
-  import { appText } from '../i18n/room/apps'
-  import { sendAppCommand } from './appRequests'
-  import { studentLink } from './studentLink'
+  import { appText } from '../i18n/room/apps.ts'
+  import { sendAppCommand } from './appRequests.ts'
+  import { studentLink } from './studentLink.ts'
 
   /** Lets a student offer a file to the teacher. It replaces their earlier offer. */
   let { file }: { file: AppFile } = $props()

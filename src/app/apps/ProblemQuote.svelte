@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { appText } from '../i18n/room/apps'
+  import { appText } from '../i18n/room/apps.ts'
 
   /** Quotes the line of an error. A minified file is one endless line, so of a long one it quotes only the place. */
   let { source, line, column }: { source: string; line: number; column: number | null } = $props()

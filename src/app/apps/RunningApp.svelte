@@ -3,13 +3,13 @@
   import { MAX_APP_ERROR_LENGTH, type RoomApp } from '#shared/apps/apps'
   import type { AppSource } from '#library/host/appSource'
   import type { FrameEvent } from '#library/host/frameHost'
-  import { appText } from '../i18n/room/apps'
+  import { appText } from '../i18n/room/apps.ts'
   import AppBar from './AppBar.svelte'
   import AppFrame from './AppFrame.svelte'
-  import { appView } from '../session/appView.svelte'
-  import { deviceStore } from './deviceStore'
+  import { appView } from '../session/appView.svelte.ts'
+  import { deviceStore } from './deviceStore.ts'
   import HostedFile from './HostedFile.svelte'
-  import { studentLink } from './studentLink'
+  import { studentLink } from './studentLink.ts'
 
   /** Runs one of the room's applications on this tab's node, in all the space that the window has. */
   let { app, source }: { app: RoomApp; source: AppSource } = $props()

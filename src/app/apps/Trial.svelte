@@ -3,12 +3,12 @@
   import type { AppFile } from '#shared/apps/apps'
   import { workerBackend } from '#shared/workers/client'
   import { watching } from '#library/host/replaySource'
-  import { appText } from '../i18n/room/apps'
+  import { appText } from '../i18n/room/apps.ts'
   import ActionList from './ActionList.svelte'
   import AppFrame from './AppFrame.svelte'
-  import { keepGame, takeGame } from './keptGames'
+  import { keepGame, takeGame } from './keptGames.ts'
   import ProjectorScale from './ProjectorScale.svelte'
-  import { TrialGame } from './trialGame.svelte'
+  import { TrialGame } from './trialGame.svelte.ts'
   import TrialPlayer from './TrialPlayer.svelte'
 
   /**

@@ -2,9 +2,9 @@
   import { untrack } from 'svelte'
   import { memoryStore } from '#library/host/appStore'
   import { frozenAfter } from '#library/host/replaySource'
-  import { appText } from '../i18n/room/apps'
+  import { appText } from '../i18n/room/apps.ts'
   import AppFrame from './AppFrame.svelte'
-  import type { TrialGame, TrialPlayer } from './trialGame.svelte'
+  import type { TrialGame, TrialPlayer } from './trialGame.svelte.ts'
 
   /** One player's copy of the file. While the author looks at the past, it runs on behind a second copy. */
   let { game, player }: { game: TrialGame; player: TrialPlayer } = $props()

@@ -2,8 +2,8 @@
 import type { ChannelMessage } from '#shared/apps/channels'
 import type { FrameEvent } from '#library/host/frameHost'
 import type { RecordedAction } from '#library/host/replaySource'
-import { problemOf } from './frameProblems'
-import type { Problem } from './frameProblems'
+import { problemOf } from './frameProblems.ts'
+import type { Problem } from './frameProblems.ts'
 
 /** The most errors that are listed, because a file can raise any number. */
 const MAX_PROBLEMS = 20

@@ -4,7 +4,7 @@ import type { ClassBoard } from '#shared/classroom/classroom'
 import { parse } from '#shared/parse'
 import type { OutboxEntry } from '#library/outbox/outboxStore'
 import { MAX_MESSAGE_LENGTH } from '#shared/classroom/classCall'
-import { ActionReporter } from './actionReporter'
+import { ActionReporter } from './actionReporter.ts'
 
 const MESSAGE = { token: 't', since: 0 }
 const BOARD = {

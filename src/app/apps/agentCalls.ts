@@ -2,8 +2,8 @@ import type { NodeApi } from '#shared/api'
 import type { ApiResult } from '#shared/apiResult'
 import type { Status } from '#shared/views/status'
 import type { WorkerCalls } from '#library/host/workerSource'
-import { NOT_A_NODE } from '../session/node/nodeClient'
-import type { TabNode } from '../session/node/tabNode.svelte'
+import { NOT_A_NODE } from '../session/node/nodeClient.ts'
+import type { TabNode } from '../session/node/tabNode.svelte.ts'
 
 export const isSameAgent = (one: Status | null, other: Status): boolean =>
   one?.networkId === other.networkId && one.publicKey === other.publicKey

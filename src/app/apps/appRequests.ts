@@ -8,9 +8,9 @@ import { AppFileSchema, AppListSchema, ClassAppsSchema } from '#shared/apps/appS
 import type { AppCommand } from '#shared/apps/appSchemas'
 import { ClassRefusal } from '#shared/classroom/classReplies'
 import { parse } from '#shared/parse'
-import { appText } from '../i18n/room/apps'
-import { declaredServer } from '../session/declaredServer'
-import { newRequestId, repeatWhileLost } from '../session/repeatRequest'
+import { appText } from '../i18n/room/apps.ts'
+import { declaredServer } from '../session/declaredServer.ts'
+import { newRequestId, repeatWhileLost } from '../session/repeatRequest.ts'
 
 /** The timeout of a request that carries no large file. */
 const REQUEST_TIMEOUT_MS = 30_000

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { MAX_APP_STORE_LENGTH } from '#shared/apps/apps'
 import { frameStorage } from '#library/frame/frameStorage'
 import { StoreLink } from '#library/host/appStore'
-import { deviceStore } from './deviceStore'
+import { deviceStore } from './deviceStore.ts'
 
 const KEY = 'quorumble.appStores'
 let item: string | null

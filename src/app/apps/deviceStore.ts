@@ -10,7 +10,7 @@ import { parse } from '#shared/parse'
 import type { Status } from '#shared/views/status'
 import { changesBetween, fitsStore, StoredEntriesSchema } from '#library/host/appStore'
 import type { AppStore, StoreChange, StoredEntries } from '#library/host/appStore'
-import { browserStorage, loadJson, onStorageChange, saveJson } from '../session/browserStorage'
+import { browserStorage, loadJson, onStorageChange, saveJson } from '../session/browserStorage.ts'
 
 const STORAGE_KEY = 'quorumble.appStores'
 /** The launches that wrote last keep their stores, so applications cannot fill the page's storage. */

@@ -1,6 +1,6 @@
 /** Lets the user drop an HTML file on any screen. The Apps screen, which loads later, reads it. */
-import type { Router } from '../session/navigation/router.svelte'
-import { appHref, TRIAL_ID } from '../session/navigation/routes'
+import type { Router } from '../session/navigation/router.svelte.ts'
+import { appHref, TRIAL_ID } from '../session/navigation/routes.ts'
 
 export const dropped = $state<{ file: File | null }>({ file: null })
 

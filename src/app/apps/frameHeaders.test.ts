@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { forbiddingHeader } from './frameHeaders'
+import { forbiddingHeader } from './frameHeaders.ts'
 
 it.each([
   [{}, null],

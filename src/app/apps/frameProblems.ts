@@ -1,7 +1,7 @@
 import { HIDDEN_ERROR } from '#shared/apps/apps'
 import type { FrameEvent } from '#library/host/frameHost'
-import { appText } from '../i18n/room/apps'
-import { openClass } from '../session/openClass.svelte'
+import { appText } from '../i18n/room/apps.ts'
+import { openClass } from '../session/openClass.svelte.ts'
 
 export interface Problem {
   text: string

@@ -2,7 +2,7 @@
  * Lets a reload escape from an application that has frozen the whole page, as an endless loop does where frames
  * share its process. The mark is set while the application runs, and a frozen page never gets to remove it.
  */
-import { browserStorage, loadJson, saveJson } from '../session/browserStorage'
+import { browserStorage, loadJson, saveJson } from '../session/browserStorage.ts'
 
 const STORAGE_KEY = 'quorumble.runningApp'
 

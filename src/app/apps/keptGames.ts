@@ -1,7 +1,7 @@
 /** Keeps the games of trials that have left the screen, for as long as the page lasts. They run no nodes. */
 import type { AppFile } from '#shared/apps/apps'
-import { isSameApplication } from './sameApplication'
-import type { SavedGame } from './trialGame.svelte'
+import { isSameApplication } from './sameApplication.ts'
+import type { SavedGame } from './trialGame.svelte.ts'
 
 /** The most games of trials that a page keeps, each with its file and all its actions. The oldest goes first. */
 const MAX_KEPT_GAMES = 8

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { PendingActions } from './pendingActions.svelte'
+import { PendingActions } from './pendingActions.svelte.ts'
 
 /** A player's outbox, which outlives the runs on its testnet. */
 function fakeOutbox() {

@@ -1,8 +1,8 @@
 import { EXAMPLE_APPS } from '#shared/apps/apps'
 import type { RoomApp } from '#shared/apps/apps'
-import { declaredServer } from '../session/declaredServer'
-import type { Session } from '../session/session.svelte'
-import { fetchAppList } from './appRequests'
+import { declaredServer } from '../session/declaredServer.ts'
+import type { Session } from '../session/session.svelte.ts'
+import { fetchAppList } from './appRequests.ts'
 
 /** How often the list is fetched, so that a reset or a withdrawal reaches an open application. */
 const POLL_MS = 5000

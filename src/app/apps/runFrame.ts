@@ -6,8 +6,8 @@ import type { AppStore } from '#library/host/appStore'
 import { FrameHost } from '#library/host/frameHost'
 import type { FrameEvent, FrameHostInit } from '#library/host/frameHost'
 import { LaunchChannels } from '#library/host/launchChannels'
-import { findForbiddingHeader } from './frameHeaders'
-import { markWhileRunning } from './freezeMark'
+import { findForbiddingHeader } from './frameHeaders.ts'
+import { markWhileRunning } from './freezeMark.ts'
 
 /** How often the frame is asked whether it still runs. */
 const PING_MS = 1000

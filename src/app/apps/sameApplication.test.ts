@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { isSameApplication } from './sameApplication'
+import { isSameApplication } from './sameApplication.ts'
 
 it.each([
   ['an edit under another name', ['a.html', '<title>Bids</title>'], ['a (1).html', '<title> Bids </title><p>'], true],

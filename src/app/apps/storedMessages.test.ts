@@ -1,7 +1,7 @@
 import 'fake-indexeddb/auto'
 import { beforeEach, expect, it } from 'vitest'
 import { START_CURSOR } from '#shared/apps/channels'
-import { withStoredMessages } from './storedMessages'
+import { withStoredMessages } from './storedMessages.ts'
 
 const PRUNED = { ok: false, code: 'channel-pruned', message: '' }
 let room = 0

@@ -6,7 +6,7 @@ import type { ApiFailure } from '#shared/apiResult'
 import type { ChannelMessage, ChannelStep } from '#shared/apps/channels'
 import type { FollowChannel } from '#library/app/followChannel'
 import { ChannelStore } from '#platform/browser/channelStore'
-import { appText } from '../i18n/room/apps'
+import { appText } from '../i18n/room/apps.ts'
 
 type StoredRun = Pick<ChannelStep, 'messages' | 'cursor'>
 

@@ -3,12 +3,12 @@ import type { AppSource } from '#library/host/appSource'
 import { LaunchChannels } from '#library/host/launchChannels'
 import { storedOutbox } from '#library/host/storedOutbox'
 import { WorkerSource } from '#library/host/workerSource'
-import type { TabNode } from '../session/node/tabNode.svelte'
-import { openClass } from '../session/openClass.svelte'
-import { ActionReporter } from './actionReporter'
-import { agentCalls, isSameAgent } from './agentCalls'
-import { withStoredMessages } from './storedMessages'
-import { studentLink } from './studentLink'
+import type { TabNode } from '../session/node/tabNode.svelte.ts'
+import { openClass } from '../session/openClass.svelte.ts'
+import { ActionReporter } from './actionReporter.ts'
+import { agentCalls, isSameAgent } from './agentCalls.ts'
+import { withStoredMessages } from './storedMessages.ts'
+import { studentLink } from './studentLink.ts'
 
 let current: { source: WorkerSource; closing: AbortController } | null = null
 /** The node that has left its room's chain. What an application has read from it is void after a restart. */

@@ -4,7 +4,7 @@ import type { Backend, Connection } from '#shared/workers/client'
 import { messageOf } from '#shared/text/errorMessage'
 import type { TrialNode } from '#shared/testnet'
 import { WorkerSource } from '#library/host/workerSource'
-import { testnetStartOptions } from '../testnet/startOptions'
+import { testnetStartOptions } from '../testnet/startOptions.ts'
 
 interface Player {
   name: string

@@ -1,20 +1,20 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
   import { namesOn, withTypedNames } from '#shared/classroom/typedNames'
-  import { classText as c } from '../i18n/class/classroom'
-  import { answerText } from '../i18n/class/answers'
+  import { classText as c } from '../i18n/class/classroom.ts'
+  import { answerText } from '../i18n/class/answers.ts'
   import ScreenBoundary from '../ui/ScreenBoundary.svelte'
   import FailedPart from '../ui/FailedPart.svelte'
-  import { keepScreenOn } from '../ui/wakeLock'
+  import { keepScreenOn } from '../ui/wakeLock.ts'
   import ProjectorView from './projector/ProjectorView.svelte'
-  import { ClassClient } from './classClient.svelte'
-  import { ClassHistory } from './classHistory.svelte'
-  import { takeCredential } from './credentials'
+  import { ClassClient } from './classClient.svelte.ts'
+  import { ClassHistory } from './classHistory.svelte.ts'
+  import { takeCredential } from './credentials.ts'
   import GoToClassForm from './joining/GoToClassForm.svelte'
-  import { connectionLostText } from './boardText'
+  import { connectionLostText } from './boardText.ts'
   import TeacherScreen from './teacher/TeacherScreen.svelte'
   import RewindSlider from './projector/RewindSlider.svelte'
-  import { t } from '../i18n'
+  import { t } from '../i18n/index.ts'
 
   /**
    * The class pages that run without a node: the projector view (`#/class`), the teacher's screen

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ClassBoard } from '#shared/classroom/classroom'
   import { LOCAL_TEACHER_SECRET } from '#shared/classroom/classroom'
-  import { classText as c } from '../i18n/class/classroom'
-  import { headline } from './boardText'
+  import { classText as c } from '../i18n/class/classroom.ts'
+  import { headline } from './boardText.ts'
 
   /**
    * Links to the teacher's screen and the projector view. Shown during a class in the tab that

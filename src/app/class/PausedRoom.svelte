@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ClassBoard, ClassPause } from '#shared/classroom/classroom'
-  import { pauseText } from '../i18n/class/pausedRoom'
-  import { pauseDetail } from './pauseDetail'
+  import { pauseText } from '../i18n/class/pausedRoom.ts'
+  import { pauseDetail } from './pauseDetail.ts'
 
   interface Props {
     pause: ClassPause

@@ -4,8 +4,8 @@
   import { teachText } from '#app/i18n/learn/teach'
   import { declaredServer } from '#app/session/declaredServer'
   import { useApp } from '#app/session/appContext'
-  import { serverAbsent } from './classTransport'
-  import { findClass } from './joining/findClass'
+  import { serverAbsent } from './classTransport.ts'
+  import { findClass } from './joining/findClass.ts'
   import JoinPanel from '../room/joining/JoinPanel.svelte'
 
   /** Opens a class among the tabs of this browser, which only a page without a server can do. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { verdictOf } from '#classHost/verdict'
-import { classText } from '../i18n/class/classroom'
-import { correctAnswer, headline, listedStateText, quorumHindrance, resultText, stateText } from './boardText'
-import { voterCountText } from './classStatus'
+import { classText } from '../i18n/class/classroom.ts'
+import { correctAnswer, headline, listedStateText, quorumHindrance, resultText, stateText } from './boardText.ts'
+import { voterCountText } from './classStatus.ts'
 
 const outcome = (name, verdict) => ({ name, verdict, voters: 7, needed: 5 })
 const evidence = {

@@ -5,12 +5,12 @@
 import type { ClassBoard, ClassStudent, Experiment, Outcome } from '#shared/classroom/classroom'
 import { partsOf } from '#shared/classroom/questionParts'
 import { headcountOf } from '#core/classroom/hall'
-import { classText as c } from '../i18n/class/classroom'
-import { hallText } from '../i18n/class/hall'
-import { rosterText } from '../i18n/class/roster'
-import { blockedStudentsText } from '../i18n/class/serverLink'
-import { describeRules } from '../ui/familyText'
-import { attendanceText, needsUnlocking } from './classStatus'
+import { classText as c } from '../i18n/class/classroom.ts'
+import { hallText } from '../i18n/class/hall.ts'
+import { rosterText } from '../i18n/class/roster.ts'
+import { blockedStudentsText } from '../i18n/class/serverLink.ts'
+import { describeRules } from '../ui/familyText.ts'
+import { attendanceText, needsUnlocking } from './classStatus.ts'
 import { isolate } from '#core/text/direction'
 
 interface Headline {

@@ -1,5 +1,5 @@
 /** Keeps the place of the class's card through a reload, because the card arrives after the screen below it. */
-import { browserStorage, loadJson, saveJson } from '../session/browserStorage'
+import { browserStorage, loadJson, saveJson } from '../session/browserStorage.ts'
 
 const STORAGE_KEY = 'quorumble.classCardHeight'
 const storage = browserStorage('sessionStorage')

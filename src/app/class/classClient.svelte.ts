@@ -15,9 +15,9 @@ import type {
 } from '#shared/classroom/classroom'
 import type { TeacherMessage } from '#shared/classroom/classRequests'
 import type { ClassInvitation, GroupView, TermResults } from '#shared/classroom/group'
-import { declaredServer } from '../session/declaredServer'
-import { newRequestId, repeatWhileLost } from '../session/repeatRequest'
-import { askClass } from './classTransport'
+import { declaredServer } from '../session/declaredServer.ts'
+import { newRequestId, repeatWhileLost } from '../session/repeatRequest.ts'
+import { askClass } from './classTransport.ts'
 
 /**
  * How often the class state is polled. The interval is short because students expect to appear on

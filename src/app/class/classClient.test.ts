@@ -13,7 +13,7 @@ let ClassClient
 beforeEach(async () => {
   // The transport remembers whether the page has a server.
   vi.resetModules()
-  ;({ ClassClient } = await import('./classClient.svelte'))
+  ;({ ClassClient } = await import('./classClient.svelte.ts'))
   requests = []
   vi.stubGlobal('document', { baseURI: 'http://class.test/', querySelector: () => null })
   vi.stubGlobal('fetch', (url, { body = '{}', headers }) => {

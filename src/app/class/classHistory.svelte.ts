@@ -10,7 +10,7 @@ import type { ClassBoard, ClassFrame, ExperimentName } from '#shared/classroom/c
 import { namesOn, withTypedNames } from '#shared/classroom/typedNames'
 import { decodeTextFile } from '#shared/text/fileText'
 import { parseJson } from '#shared/parse'
-import { askClass } from './classTransport'
+import { askClass } from './classTransport.ts'
 
 /** The format marker that distinguishes a saved class from other files. */
 const FORMAT = 'quorumble-class'

@@ -12,7 +12,7 @@ let ClassHistory
 beforeEach(async () => {
   // The transport remembers whether the page has a server.
   vi.resetModules()
-  ;({ ClassHistory } = await import('./classHistory.svelte'))
+  ;({ ClassHistory } = await import('./classHistory.svelte.ts'))
   vi.stubGlobal('document', { baseURI: 'http://class.test/', querySelector: () => null })
   vi.stubGlobal('fetch', async () => Response.json(LIVE))
 })

@@ -2,9 +2,9 @@
 import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
 import { headcountOf } from '#core/classroom/hall'
 import { readinessOf } from '#core/classroom/readiness'
-import { classText as c } from '../i18n/class/classroom'
-import { hallText } from '../i18n/class/hall'
-import { presentStudents } from './presentStudents'
+import { classText as c } from '../i18n/class/classroom.ts'
+import { hallText } from '../i18n/class/hall.ts'
+import { presentStudents } from './presentStudents.ts'
 
 /** A student whose phone is locked has joined, but is not here. */
 export function attendanceText(board: ClassBoard): string {

@@ -18,7 +18,7 @@ describe('class transport', () => {
       return respond()
     })
     vi.resetModules()
-    ;({ askClass } = await import('./classTransport'))
+    ;({ askClass } = await import('./classTransport.ts'))
     return () => vi.unstubAllGlobals()
   })
 

@@ -11,8 +11,8 @@ import { CLASS_CHANNEL } from '#shared/classroom/classroom'
 import type { ClassCall, ClassReply } from '#shared/classroom/classroom'
 import { parse } from '#shared/parse'
 import { isTemporaryStatus } from '#shared/serverUrl'
-import { declaredServer } from '../session/declaredServer'
-import { newRequestId } from '../session/repeatRequest'
+import { declaredServer } from '../session/declaredServer.ts'
+import { newRequestId } from '../session/repeatRequest.ts'
 
 /** The reply used when the host has no class API. */
 const NOT_FOUND: ClassReply = { status: 404, body: null }

@@ -1,5 +1,5 @@
 /** Moves the teacher's secret or the projector's key from the address into the tab, because both screens get projected. */
-import { browserStorage, loadJson, saveJson } from '../session/browserStorage'
+import { browserStorage, loadJson, saveJson } from '../session/browserStorage.ts'
 
 const ADDRESSES = { teacher: '#/class/teacher', projector: '#/class' }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { pauseDetail } from './pauseDetail'
+import { pauseDetail } from './pauseDetail.ts'
 
 const NAMES = ['Ada', 'Ben', 'Cem', 'Dan']
 /** A committee of the server and four students, who are asleep unless `changes` says otherwise. */

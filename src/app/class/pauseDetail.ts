@@ -1,6 +1,6 @@
 /** Says what a paused class is waiting for, and who can end the pause. */
 import type { ClassBoard, ClassPause, ClassStudent } from '#shared/classroom/classroom'
-import { pauseText as text } from '../i18n/class/pausedRoom'
+import { pauseText as text } from '../i18n/class/pausedRoom.ts'
 
 const sentences = (...parts: string[]): string => parts.filter(part => part !== '').join(' ')
 const votesOf = ({ weight = 1 }: ClassStudent): number => weight

@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs'
 import { afterEach, expect, it, vi } from 'vitest'
 import { fakeStorage } from '#app/testing/fakeStorage'
-import { isNamedKey } from './joining/namedKeys'
-import { loadUnsaved } from './questions/unsavedText'
-import { BlocksAtEnd } from './student/blocksAtEnd'
-import { loadArrangedHalves } from './teacher/arrangedHalves'
+import { isNamedKey } from './joining/namedKeys.ts'
+import { loadUnsaved } from './questions/unsavedText.ts'
+import { BlocksAtEnd } from './student/blocksAtEnd.ts'
+import { loadArrangedHalves } from './teacher/arrangedHalves.ts'
 
 /** Fills a storage, and returns a function that gives an item as the release stored it. */
 function restore(release, role, kind = 'session') {
@@ -41,7 +41,7 @@ it('knows that a student has entered her name, and how high her card was', { tag
   // These modules keep in memory what an earlier test has stored.
   vi.resetModules()
   const { getNamedRoom } = await import('#app/session/namedRoom.svelte.js')
-  const { classCardSpace } = await import('./classCardSpace.svelte')
+  const { classCardSpace } = await import('./classCardSpace.svelte.ts')
   expect(getNamedRoom()).toBe('a321feb981218c9c483116abc4ee8c9e9209513d53e15730781434fe14c2b6ea')
   expect(isNamedKey(localStorage, '0dc3ebbed2e6fd0ac9676a0d5a75686f0315db5f2c18715c396030d1e0479856')).toBe(true)
   expect(classCardSpace.reserved).toBe(580)

@@ -4,9 +4,9 @@
  * router keeps the route and a history of its own in memory.
  */
 import { untrack } from 'svelte'
-import { CurrentWork } from '../session/navigation/currentWork.svelte'
-import { Router } from '../session/navigation/router.svelte'
-import { parseRoute } from '../session/navigation/routes'
+import { CurrentWork } from '../session/navigation/currentWork.svelte.ts'
+import { Router } from '../session/navigation/router.svelte.ts'
+import { parseRoute } from '../session/navigation/routes.ts'
 
 /** How many screens the view's Back button remembers. The oldest is dropped first. */
 const MAX_EARLIER_SCREENS = 50

@@ -3,8 +3,8 @@
  * Messages that contain a value are functions. A translation must have the type `Messages`.
  */
 import { plural } from '#core/text/quantities'
-import { duration } from './format'
-import { ANY_FAMILY, FAMILIES } from './room/families'
+import { duration } from './format.ts'
+import { ANY_FAMILY, FAMILIES } from './room/families.ts'
 import { isolate } from '#core/text/direction'
 
 export { plural }

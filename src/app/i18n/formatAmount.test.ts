@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { formatAmount, formatBalance } from './formatAmount'
+import { formatAmount, formatBalance } from './formatAmount.ts'
 
 it.each([
   ['0', '0'],

@@ -7,7 +7,7 @@
  * status reasons and events in `src/node/views`, are part of the HTTP API and stay in the node's
  * code. Data, such as names, meme captions and code examples, stays with its feature.
  */
-import type { Messages } from './en'
-import { en } from './en'
+import type { Messages } from './en.ts'
+import { en } from './en.ts'
 
 export const t: Messages = en

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { provideApp, useApp } from '../session/appContext'
-  import { avatarAt, simulatedAvatarAt } from '../session/avatars/avatars'
+  import { provideApp, useApp } from '../session/appContext.ts'
+  import { avatarAt, simulatedAvatarAt } from '../session/avatars/avatars.ts'
 
   /**
    * Gives child components an avatar lookup for lab nodes, which have numbers instead of public

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { whatIfText as text } from '../i18n/lab/whatIf'
-  import type { Lab } from './labState.svelte'
-  import { trackLastChange } from './whatIf/lastChange.svelte'
+  import { whatIfText as text } from '../i18n/lab/whatIf.ts'
+  import type { Lab } from './labState.svelte.ts'
+  import { trackLastChange } from './whatIf/lastChange.svelte.ts'
 
   /** States the effect of the user's last change, and offers to compare the runs. */
   let { lab, oncompare }: { lab: Lab; oncompare: () => void } = $props()

@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { LabAction } from '#shared/lab/lab'
-  import { labText } from '../i18n/lab/lab'
-  import { useApp } from '../session/appContext'
-  import { nodeFaults, withFault, withoutSplitAt } from './faults'
-  import type { Lab } from './labState.svelte'
-  import { outageAt, partitionAt } from './moment'
-  import { isPhone } from './phoneLayout'
+  import { labText } from '../i18n/lab/lab.ts'
+  import { useApp } from '../session/appContext.ts'
+  import { nodeFaults, withFault, withoutSplitAt } from './faults.ts'
+  import type { Lab } from './labState.svelte.ts'
+  import { outageAt, partitionAt } from './moment.ts'
+  import { isPhone } from './phoneLayout.ts'
 
   /** The two most common faults, which start at the time on screen, and the buttons that undo any fault. */
   let {

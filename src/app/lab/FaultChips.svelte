@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { LabAction, LabMessageId } from '#shared/lab/lab'
   import NumberInput from '../ui/NumberInput.svelte'
-  import { labText } from '../i18n/lab/lab'
-  import type { Lab } from './labState.svelte'
+  import { labText } from '../i18n/lab/lab.ts'
+  import type { Lab } from './labState.svelte.ts'
 
   /**
    * Lists the faults in a run of either protocol and lets the user retime or remove them. `sentAt`

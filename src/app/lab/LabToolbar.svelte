@@ -3,11 +3,11 @@
   import { MIN_PACE_MS } from '#shared/lab/lab'
   import { MAX_ADDRESS_LENGTH } from '#shared/lab/labLink'
   import { formatChainLink, type SharedScript } from '#shared/lab/longestChainLink'
-  import { labText } from '../i18n/lab/lab'
-  import { useApp } from '../session/appContext'
+  import { labText } from '../i18n/lab/lab.ts'
+  import { useApp } from '../session/appContext.ts'
   import SegmentedControl from '../ui/SegmentedControl.svelte'
-  import type { Lab } from './labState.svelte'
-  import { examplePartition } from './longestChain/exampleRuns'
+  import type { Lab } from './labState.svelte.ts'
+  import { examplePartition } from './longestChain/exampleRuns.ts'
   import ShareButtons from './ShareButtons.svelte'
 
   type Protocol = keyof typeof labText.protocols

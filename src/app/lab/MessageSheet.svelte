@@ -1,11 +1,11 @@
 <script lang="ts">
   import { FATES, type LabAction, type LabMessageId } from '#shared/lab/lab'
-  import { t } from '../i18n'
-  import { labText } from '../i18n/lab/lab'
+  import { t } from '../i18n/index.ts'
+  import { labText } from '../i18n/lab/lab.ts'
   import Avatar from '../ui/avatars/Avatar.svelte'
-  import { DELAY_MS, messageFaults } from './faults'
-  import type { Lab } from './labState.svelte'
-  import { ARRIVED } from './moment'
+  import { DELAY_MS, messageFaults } from './faults.ts'
+  import type { Lab } from './labState.svelte.ts'
+  import { ARRIVED } from './moment.ts'
 
   /** Describes the selected message and offers the faults that can be applied to it. */
   let { lab, message }: { lab: Lab; message: LabMessageId } = $props()

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { MAX_LAB_NODES, MIN_LAB_NODES } from '#shared/lab/lab'
-  import { labText } from '../i18n/lab/lab'
+  import { labText } from '../i18n/lab/lab.ts'
 
   /** Sets the size of a run. Afterwards it shows the size that the run has, whatever was typed. */
   let { nodes, onresize }: { nodes: number; onresize: (nodes: number) => Promise<void> } = $props()

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { FATES } from '#shared/lab/lab'
-  import { t } from '../i18n'
-  import { labText } from '../i18n/lab/lab'
+  import { t } from '../i18n/index.ts'
+  import { labText } from '../i18n/lab/lab.ts'
   import Avatar from '../ui/avatars/Avatar.svelte'
-  import { CROWDED_NODE_COUNT } from './diagram/layout'
-  import { applyFaultKey, slowdownAt } from './faults'
-  import type { Lab } from './labState.svelte'
-  import { FINAL_VOTE, messageNameOf, VOTE } from './moment'
+  import { CROWDED_NODE_COUNT } from './diagram/layout.ts'
+  import { applyFaultKey, slowdownAt } from './faults.ts'
+  import type { Lab } from './labState.svelte.ts'
+  import { FINAL_VOTE, messageNameOf, VOTE } from './moment.ts'
 
   /**
    * Shows what the selected node knows at the current time and what it is waiting for, and offers

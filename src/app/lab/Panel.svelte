@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { t } from '../i18n'
+  import { t } from '../i18n/index.ts'
   import Avatar from '../ui/avatars/Avatar.svelte'
 
   /** The card beside the diagram. Children put their buttons in an element of class `deeds`. */

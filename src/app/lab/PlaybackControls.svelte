@@ -1,6 +1,6 @@
 <script lang="ts" generics="By extends string">
   import type { Snippet } from 'svelte'
-  import { labText } from '../i18n/lab/lab'
+  import { labText } from '../i18n/lab/lab.ts'
   import SegmentedControl from '../ui/SegmentedControl.svelte'
 
   /**

@@ -1,18 +1,18 @@
 <script lang="ts">
   import type { LabScript } from '#shared/lab/lab'
-  import { comparisonText as text } from '../i18n/lab/comparison'
-  import { faultPeriods } from './comparison/faultPeriods'
+  import { comparisonText as text } from '../i18n/lab/comparison.ts'
+  import { faultPeriods } from './comparison/faultPeriods.ts'
   import Legend from './comparison/Legend.svelte'
   import MiniRing from './comparison/MiniRing.svelte'
-  import { chipWidthFor, waitsOf } from './comparison/rowLayout'
+  import { chipWidthFor, waitsOf } from './comparison/rowLayout.ts'
   import RunFigures from './comparison/RunFigures.svelte'
   import RunTrack from './comparison/RunTrack.svelte'
-  import { SharedAxis } from './comparison/sharedAxis'
+  import { SharedAxis } from './comparison/sharedAxis.ts'
   import WaitStrip from './comparison/WaitStrip.svelte'
-  import { ARRIVED, momentAt } from './moment'
-  import { forkOf, haltOf } from './runStats'
+  import { ARRIVED, momentAt } from './moment.ts'
+  import { forkOf, haltOf } from './runStats.ts'
   import SeekInput from './SeekInput.svelte'
-  import type { Trace } from './trace'
+  import type { Trace } from './trace.ts'
 
   /** Shows one or more runs as rows on a shared time axis. Each row is a slider for that time. */
   let {

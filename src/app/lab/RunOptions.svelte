@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { labText } from '../i18n/lab/lab'
+  import { labText } from '../i18n/lab/lab.ts'
   import FamilyChoice from '../ui/FamilyChoice.svelte'
-  import { familyText } from '../ui/familyText'
-  import { faultsForNodeCount } from './faults'
-  import type { Lab } from './labState.svelte'
+  import { familyText } from '../ui/familyText.ts'
+  import { faultsForNodeCount } from './faults.ts'
+  import type { Lab } from './labState.svelte.ts'
   import NodeCountField from './NodeCountField.svelte'
-  import type { BackgroundSearch } from './search/backgroundSearch.svelte'
+  import type { BackgroundSearch } from './search/backgroundSearch.svelte.ts'
   import FaultSearchPanel from './search/FaultSearchPanel.svelte'
 
   /** The settings of a run (its rules, size and seed), the rules editor and the fault search. */

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { LabAction } from '#shared/lab/lab'
-  import { faultPeriods } from './comparison/faultPeriods'
+  import { faultPeriods } from './comparison/faultPeriods.ts'
   import Legend from './comparison/Legend.svelte'
-  import { haltOf } from './runStats'
+  import { haltOf } from './runStats.ts'
   import TimeTrack from './TimeTrack.svelte'
-  import type { Trace } from './trace'
+  import type { Trace } from './trace.ts'
 
   /**
    * A slider over a whole run on a linear time axis. Each block has a bar that grows with its time

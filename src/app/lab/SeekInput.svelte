@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { HTMLInputAttributes } from 'svelte/elements'
-  import { dragFromAnywhere } from '../ui/dragFromAnywhere'
+  import { dragFromAnywhere } from '../ui/dragFromAnywhere.ts'
 
   /**
    * An invisible range input that covers its positioned parent, and so gives a drawn time axis its

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { mainPageUrl, useFrame } from '../session/navigation/frameContext'
-  import { embedText } from '../i18n/lab/embed'
-  import { labText } from '../i18n/lab/lab'
+  import { mainPageUrl, useFrame } from '../session/navigation/frameContext.ts'
+  import { embedText } from '../i18n/lab/embed.ts'
+  import { labText } from '../i18n/lab/lab.ts'
   import CopyButton from '../ui/CopyButton.svelte'
   import EmbedButton from './embedding/EmbedButton.svelte'
 

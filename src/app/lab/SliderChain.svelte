@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { labText } from '../i18n/lab/lab'
+  import { labText } from '../i18n/lab/lab.ts'
   import Avatar from '../ui/avatars/Avatar.svelte'
-  import type { Playback } from './playback.svelte'
-  import { faultTime } from './runEvents'
+  import type { Playback } from './playback.svelte.ts'
+  import { faultTime } from './runEvents.ts'
 
   /**
    * The labels of the time slider: a chip for each block from its proposal to its finality, the

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { labText } from '../i18n/lab/lab'
-  import { useAvatars } from '../session/appContext'
-  import type { Playback } from './playback.svelte'
-  import { FINAL_VOTE } from './moment'
-  import { isSampled } from './diagram/scene'
-  import { drawing } from './diagram/canvas'
-  import type { Palette } from './diagram/palette'
+  import { labText } from '../i18n/lab/lab.ts'
+  import { useAvatars } from '../session/appContext.ts'
+  import type { Playback } from './playback.svelte.ts'
+  import { FINAL_VOTE } from './moment.ts'
+  import { isSampled } from './diagram/scene.ts'
+  import { drawing } from './diagram/canvas.ts'
+  import type { Palette } from './diagram/palette.ts'
   import SeekInput from './SeekInput.svelte'
   import SliderChain from './SliderChain.svelte'
 

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { labText } from '../i18n/lab/lab'
+  import { labText } from '../i18n/lab/lab.ts'
   import SeekInput from './SeekInput.svelte'
-  import type { TimeScale } from './timeScale'
+  import type { TimeScale } from './timeScale.ts'
 
   /**
    * A time axis over a whole run, with its partitions shaded and a cursor at `at`.

@@ -1,13 +1,13 @@
 /** Says what the user has just changed in a run, and what that causes. */
 import type { LabAction, LabScript } from '#shared/lab/lab'
-import { labText } from '../i18n/lab/lab'
-import { narrationText } from '../i18n/lab/labNarration'
-import { describeRules } from '../ui/familyText'
-import { isActiveAt, partitionAt } from './moment'
-import { sentences, type Narration } from './narration'
-import { differenceOf } from './runDifference'
-import type { Trace } from './trace'
-import { votersAt } from './voters'
+import { labText } from '../i18n/lab/lab.ts'
+import { narrationText } from '../i18n/lab/labNarration.ts'
+import { describeRules } from '../ui/familyText.ts'
+import { isActiveAt, partitionAt } from './moment.ts'
+import { sentences, type Narration } from './narration.ts'
+import { differenceOf } from './runDifference.ts'
+import type { Trace } from './trace.ts'
+import { votersAt } from './voters.ts'
 
 export interface Change {
   kind: 'faults' | 'undone' | 'redone' | 'opened'

@@ -1,10 +1,10 @@
 /** Says what has just happened at a moment of a run. */
 import { FATES, LAB_MESSAGE_KINDS, type LabFetch, type LabScript } from '#shared/lab/lab'
-import { narrationText as text } from '../i18n/lab/labNarration'
-import { ARRIVED, FINAL_VOTE, outageAt, type Moment } from './moment'
-import { hasLeader, longWaitMs, roundStart, type BlockEvent, type RunEvent } from './runEvents'
-import type { Trace } from './trace'
-import { byzantineAt } from './voters'
+import { narrationText as text } from '../i18n/lab/labNarration.ts'
+import { ARRIVED, FINAL_VOTE, outageAt, type Moment } from './moment.ts'
+import { hasLeader, longWaitMs, roundStart, type BlockEvent, type RunEvent } from './runEvents.ts'
+import type { Trace } from './trace.ts'
+import { byzantineAt } from './voters.ts'
 
 /** Names a block by its proposer and height. */
 export const blockName = ({ blocks, room }: Trace, block: number): string =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { LabAction, LabScript } from '#shared/lab/lab'
-import { applyFaultKey, nodeFaults, togglePartitionSide, withFault, withoutSplitAt } from './faults'
+import { applyFaultKey, nodeFaults, togglePartitionSide, withFault, withoutSplitAt } from './faults.ts'
 
 const room = (acts: readonly LabAction[] = []): LabScript => ({
   family: 'midnight',

@@ -3,7 +3,7 @@
  * stores its faults in `acts`.
  */
 import type { LabAction, LabScript, LabMessageId } from '#shared/lab/lab'
-import { isActiveAt, outageAt, partitionAt } from './moment'
+import { isActiveAt, outageAt, partitionAt } from './moment.ts'
 
 /**
  * The extra latency of a delayed message or a slow node. It is more than twice the longest normal

@@ -1,6 +1,6 @@
 /** Lists the blocks that became final in a run. */
-import { dueAt } from './runDifference'
-import type { HeightTimeline, Milestone, Trace } from './trace'
+import { dueAt } from './runDifference.ts'
+import type { HeightTimeline, Milestone, Trace } from './trace.ts'
 
 /** The first block that any node finalised at a height. */
 export interface FinalBlock {

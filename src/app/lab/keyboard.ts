@@ -1,7 +1,7 @@
 /** The lab's keyboard shortcuts. Every shortcut also has a button. */
-import { applyFaultKey } from './faults'
-import type { Lab } from './labState.svelte'
-import type { Playback, StepBy } from './playback.svelte'
+import { applyFaultKey } from './faults.ts'
+import type { Lab } from './labState.svelte.ts'
+import type { Playback, StepBy } from './playback.svelte.ts'
 
 /** Uses the composed path because the code editor keeps its text in a shadow DOM. */
 const targetIsInside = (event: KeyboardEvent, selector: string): boolean =>

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { FLAWED_RULES } from '#sim/flawedRules/index'
-import { labText } from '../i18n/lab/lab'
-import { parseLabPath } from './labRoutes'
-import { LESSONS } from '../session/progress/outline'
-import { LEVELS, levelHref } from './levels/levels'
+import { labText } from '../i18n/lab/lab.ts'
+import { parseLabPath } from './labRoutes.ts'
+import { LESSONS } from '../session/progress/outline.ts'
+import { LEVELS, levelHref } from './levels/levels.ts'
 
 describe('lab routes', () => {
   it.each([

@@ -2,9 +2,9 @@
  * Parses the routes below `#/lab`. They are kept out of the main router so that they load only with
  * the lab.
  */
-import { labText } from '../i18n/lab/lab'
-import { findLesson, type LessonSlug } from '../session/progress/outline'
-import { findLevel, type Level } from './levels/levels'
+import { labText } from '../i18n/lab/lab.ts'
+import { findLesson, type LessonSlug } from '../session/progress/outline.ts'
+import { findLevel, type Level } from './levels/levels.ts'
 
 const PLAIN_PAGES = ['levels', 'lessons', 'rules', 'room', 'proposer-rule'] as const
 type PlainPage = (typeof PLAIN_PAGES)[number]

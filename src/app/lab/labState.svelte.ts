@@ -8,12 +8,12 @@ import { messageOf } from '#shared/text/errorMessage'
 import { DEFAULT_PACE_MS, PIECE_MS, digestHorizonMs } from '#shared/lab/lab'
 import type { LabAction, Cast, LabScript } from '#shared/lab/lab'
 import { scriptWithCastNames } from '#shared/lab/labLink'
-import { narrateChange, type Change } from './changeNarration'
-import type { Moment } from './moment'
-import type { Narration } from './narration'
-import { Playback, type StepBy } from './playback.svelte'
-import { endsDuringRecovery } from './recovery'
-import { Trace } from './trace'
+import { narrateChange, type Change } from './changeNarration.ts'
+import type { Moment } from './moment.ts'
+import type { Narration } from './narration.ts'
+import { Playback, type StepBy } from './playback.svelte.ts'
+import { endsDuringRecovery } from './recovery.ts'
+import { Trace } from './trace.ts'
 
 /**
  * How far past the current time a run is simulated before it is first shown, in virtual ms. During

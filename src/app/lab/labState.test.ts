@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { MODEL_VRF } from '#sim/engine/modelVrf'
 import { LabRunManager } from '#sim/lab/labRunManager'
-import { faultsForNodeCount } from './faults'
-import { Lab } from './labState.svelte'
-import { recoveryHorizonMs } from './recovery'
-import { simulateUntil } from './sideBySide'
-import { effectOf } from './whatIf/effect'
+import { faultsForNodeCount } from './faults.ts'
+import { Lab } from './labState.svelte.ts'
+import { recoveryHorizonMs } from './recovery.ts'
+import { simulateUntil } from './sideBySide.ts'
+import { effectOf } from './whatIf/effect.ts'
 
 const manager = new LabRunManager(async () => ({
   fastVerify: null,

@@ -6,8 +6,8 @@ import { toHex } from '#core/encoding/bytes'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
 import { MODEL_VRF } from '#sim/engine/modelVrf'
 import { LabRun, scenarioOfScript } from '#sim/lab/labRun'
-import { momentAt } from './moment'
-import { Trace } from './trace'
+import { momentAt } from './moment.ts'
+import { Trace } from './trace.ts'
 
 describe('the votes that the lab shows', () => {
   it.each([

@@ -4,7 +4,7 @@
  */
 import { FATES, LAB_MESSAGE_KINDS } from '#shared/lab/lab'
 import type { LabAction, LabScript, LabMessageId } from '#shared/lab/lab'
-import type { HeightTimeline, Trace } from './trace'
+import type { HeightTimeline, Trace } from './trace.ts'
 
 export const ARRIVED = FATES.indexOf('arrived')
 export const BLOCK = LAB_MESSAGE_KINDS.indexOf('block')

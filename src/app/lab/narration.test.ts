@@ -4,12 +4,12 @@ import { parseLabLink } from '#shared/lab/labLink'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { MODEL_VRF } from '#sim/engine/modelVrf'
 import { LabRunManager } from '#sim/lab/labRunManager'
-import { narrateChange } from './changeNarration'
-import { momentAt } from './moment'
-import { narrateMoment, sentences } from './narration'
-import { eventsOf } from './runEvents'
-import { stepTarget } from './stepping'
-import { Trace } from './trace'
+import { narrateChange } from './changeNarration.ts'
+import { momentAt } from './moment.ts'
+import { narrateMoment, sentences } from './narration.ts'
+import { eventsOf } from './runEvents.ts'
+import { stepTarget } from './stepping.ts'
+import { Trace } from './trace.ts'
 
 const runs = new LabRunManager(async () => ({
   fastVerify: null,

@@ -1,11 +1,11 @@
 /** Describes a moment of a simulated run with a headline, a note and a speech bubble. */
 import type { LabScript } from '#shared/lab/lab'
-import { narrationText as text } from '../i18n/lab/labNarration'
-import { blockName, describeDelivery, describeEvents, timeoutBefore } from './eventNarration'
-import { ARRIVED, BLOCK, partitionAt, VOTE, type Moment } from './moment'
-import { eventsOf, hasLeader, longWaitMs, roundStart, type RunEvent } from './runEvents'
-import type { HeightTimeline, Trace } from './trace'
-import { byzantineAt, votersAt, type Voters } from './voters'
+import { narrationText as text } from '../i18n/lab/labNarration.ts'
+import { blockName, describeDelivery, describeEvents, timeoutBefore } from './eventNarration.ts'
+import { ARRIVED, BLOCK, partitionAt, VOTE, type Moment } from './moment.ts'
+import { eventsOf, hasLeader, longWaitMs, roundStart, type RunEvent } from './runEvents.ts'
+import type { HeightTimeline, Trace } from './trace.ts'
+import { byzantineAt, votersAt, type Voters } from './voters.ts'
 
 export interface Narration {
   headline: string

@@ -1,12 +1,12 @@
 /** The playback state of a run: its trace, the current time and the selected node or message. */
 import type { LabAction, LabScript, LabMessageId } from '#shared/lab/lab'
-import { findMessageIndex, messageAfter, momentAt } from './moment'
-import type { Moment } from './moment'
-import { narrateMoment, sentences, type Narration } from './narration'
-import { Playhead } from './playhead.svelte'
-import { eventsOf } from './runEvents'
-import { stepTarget } from './stepping'
-import type { Trace } from './trace'
+import { findMessageIndex, messageAfter, momentAt } from './moment.ts'
+import type { Moment } from './moment.ts'
+import { narrateMoment, sentences, type Narration } from './narration.ts'
+import { Playhead } from './playhead.svelte.ts'
+import { eventsOf } from './runEvents.ts'
+import { stepTarget } from './stepping.ts'
+import type { Trace } from './trace.ts'
 
 /**
  * The playback speed, in milliseconds on the diagram's compressed time axis per real second. At

@@ -1,6 +1,6 @@
 /** Says how far a run must be simulated to show what the end of a fault does. */
 import { DEFAULT_PACE_MS, type LabScript } from '#shared/lab/lab'
-import type { Trace } from './trace'
+import type { Trace } from './trace.ts'
 
 /** The longest wait for finality to continue after a fault, in block intervals. */
 const MAX_RECOVERY_INTERVALS = 60

@@ -1,8 +1,8 @@
 import { onDestroy, untrack } from 'svelte'
 import { on } from 'svelte/events'
-import { useFrame } from '../session/navigation/frameContext'
-import { useApp } from '../session/appContext'
-import type { Lab } from './labState.svelte'
+import { useFrame } from '../session/navigation/frameContext.ts'
+import { useApp } from '../session/appContext.ts'
+import type { Lab } from './labState.svelte.ts'
 
 /** How long the time must rest before the address follows it. Browsers limit history updates. */
 const REST_MS = 400

@@ -1,6 +1,6 @@
 /** The outcome of each height in a run, and how the outcomes of two runs differ. */
-import { FINAL_VOTE } from './moment'
-import type { HeightTimeline, Trace } from './trace'
+import { FINAL_VOTE } from './moment.ts'
+import type { HeightTimeline, Trace } from './trace.ts'
 
 /**
  * A difference is notable if it is at least this fraction of the largest one. A fault often shifts

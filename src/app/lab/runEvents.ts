@@ -1,7 +1,7 @@
 /** Lists the events of a run that the lab narrates and steps through. */
 import type { LabAction, LabFetch, LabScript } from '#shared/lab/lab'
-import { BLOCK, findMessageIndex, VOTE } from './moment'
-import type { HeightTimeline, Trace } from './trace'
+import { BLOCK, findMessageIndex, VOTE } from './moment.ts'
+import type { HeightTimeline, Trace } from './trace.ts'
 
 export interface BlockEvent {
   kind: 'proposed' | 'voted' | 'notarised' | 'final'

@@ -1,7 +1,7 @@
 /** Summary statistics of a run. */
-import { dueAt, outcomeOf } from './runDifference'
-import type { HeightOutcome } from './runDifference'
-import type { Trace } from './trace'
+import { dueAt, outcomeOf } from './runDifference.ts'
+import type { HeightOutcome } from './runDifference.ts'
+import type { Trace } from './trace.ts'
 
 /**
  * A run has halted if it ends with a block that is overdue by this many block intervals, and by at

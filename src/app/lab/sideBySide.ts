@@ -6,8 +6,8 @@ import { DEFAULT_PACE_MS } from '#shared/lab/lab'
 import type { LabScript } from '#shared/lab/lab'
 import { scriptWithCastNames } from '#shared/lab/labLink'
 import type { RoomRules } from '#shared/views/room'
-import type { Lab } from './labState.svelte'
-import { Trace } from './trace'
+import type { Lab } from './labState.svelte.ts'
+import { Trace } from './trace.ts'
 
 type Rules = Pick<LabScript, 'family' | 'mode' | 'own'>
 

@@ -1,7 +1,7 @@
 /** Finds where a step through a run ends: at the next moment that is narrated differently. */
-import type { Narration } from './narration'
-import type { RunEvent } from './runEvents'
-import type { Trace } from './trace'
+import type { Narration } from './narration.ts'
+import type { RunEvent } from './runEvents.ts'
+import type { Trace } from './trace.ts'
 
 export interface SteppedRun {
   trace: Trace

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { LabRecorder } from '#sim/lab/labRecorder'
-import { Trace } from './trace'
+import { Trace } from './trace.ts'
 
 it('attributes a double vote to the validator that cast it, not to the block’s proposer', () => {
   const [proposer, reporter, voter] = [1, 2, 3]

@@ -13,7 +13,7 @@ import type {
   MessageColumns,
   CustomRulesError
 } from '#shared/lab/lab'
-import { TimeScale } from './timeScale'
+import { TimeScale } from './timeScale.ts'
 
 /**
  * The initial capacity of the arrays that store messages, one array per field. It is enough for

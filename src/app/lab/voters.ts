@@ -1,6 +1,6 @@
 /** Counts the nodes that can still vote, on each side of a partition if there is one. */
 import type { ByzantineBehaviour, LabScript } from '#shared/lab/lab'
-import { outageAt, partitionAt } from './moment'
+import { outageAt, partitionAt } from './moment.ts'
 
 export interface Voters {
   crashed: number[]

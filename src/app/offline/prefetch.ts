@@ -2,11 +2,11 @@
  * Loads lazy modules while the server is still reachable, so that a room can continue after its
  * server has stopped.
  */
-import { openClass } from '../session/openClass.svelte'
-import { wasServedToClass } from '../session/declaredServer'
-import { LAZY_PARTS } from '../room/live/lazyParts'
-import { LAZY_COMPONENTS } from '../shell/lazyComponents'
-import { SCREEN_LOADERS } from '../shell/screenTable'
+import { openClass } from '../session/openClass.svelte.ts'
+import { wasServedToClass } from '../session/declaredServer.ts'
+import { LAZY_PARTS } from '../room/live/lazyParts.ts'
+import { LAZY_COMPONENTS } from '../shell/lazyComponents.ts'
+import { SCREEN_LOADERS } from '../shell/screenTable.ts'
 
 type Loader = () => Promise<unknown>
 

@@ -1,7 +1,7 @@
 /** Installs the service worker that keeps the lab and the lessons available offline. */
 import { isClassRunningAt } from '#shared/classroom/runningClass'
 import { trustedWorkerUrl } from '#shared/workers/trustedWorker'
-import { wasServedToClass } from '../session/declaredServer'
+import { wasServedToClass } from '../session/declaredServer.ts'
 
 /** The worker downloads the whole build, so it starts once the first screen has had the network. */
 const REGISTRATION_DELAY_MS = 3000

@@ -6,10 +6,10 @@ import type { ChainView } from '#shared/views/chain'
 import type { StorageView, ValidationView } from '#shared/views/diagnostics'
 import type { PeerView } from '#shared/views/network'
 import type { PauseView, Status, SyncingView } from '#shared/views/status'
-import type { LinkProblem } from './connection/diagnoseServerLink'
-import type { ServerLink } from './connection/serverLink.svelte'
-import type { ServerTrouble } from './connection/serverTrouble.svelte'
-import { awaitsAnchor, mayHaveStopped } from './joining/awaitsAnchor'
+import type { LinkProblem } from './connection/diagnoseServerLink.ts'
+import type { ServerLink } from './connection/serverLink.svelte.ts'
+import type { ServerTrouble } from './connection/serverTrouble.svelte.ts'
+import { awaitsAnchor, mayHaveStopped } from './joining/awaitsAnchor.ts'
 
 export type Condition =
   | { kind: 'fine' }

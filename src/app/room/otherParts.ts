@@ -1,7 +1,7 @@
 /** What the room's screens show of the class, the course and testnets. The shell provides it, since they lie above. */
 import { createContext, type Component } from 'svelte'
 import type { Status } from '#shared/views/status'
-import type { Session } from '../session/session.svelte'
+import type { Session } from '../session/session.svelte.ts'
 
 type LazyComponent = () => Promise<{ default: Component }>
 

@@ -3,12 +3,12 @@
  * App.svelte sets it once.
  */
 import { createContext } from 'svelte'
-import type { Announcer } from './announcer.svelte'
-import type { PageClock } from './pageClock.svelte'
-import type { Router } from './navigation/router.svelte'
-import type { Session } from './session.svelte'
-import type { Avatar } from './avatars/avatars'
-import type { Question } from './question'
+import type { Announcer } from './announcer.svelte.ts'
+import type { PageClock } from './pageClock.svelte.ts'
+import type { Router } from './navigation/router.svelte.ts'
+import type { Session } from './session.svelte.ts'
+import type { Avatar } from './avatars/avatars.ts'
+import type { Question } from './question.ts'
 
 export interface App {
   session: Session

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { createBootstrap, NO_SERVER, parseBootstrap } from './bootstrap'
+import { createBootstrap, NO_SERVER, parseBootstrap } from './bootstrap.ts'
 
 const ID = 'cd'.repeat(32)
 const serverResponse = {

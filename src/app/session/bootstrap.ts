@@ -5,7 +5,7 @@
 import type { StartOptions } from '#shared/api'
 import { isTemporaryStatus, relaysSeenFrom, serverVersionOf } from '#shared/serverUrl'
 import { parseIceServers } from '#shared/iceServers'
-import type { DeclaredServer } from './declaredServer'
+import type { DeclaredServer } from './declaredServer.ts'
 
 export type Bootstrap = Pick<StartOptions, 'networkId' | 'genesis' | 'relays' | 'iceServers' | 'rules'> & {
   /** Whether the server can run practice nodes in its room. */

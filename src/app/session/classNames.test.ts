@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { withClassNames } from './classNames'
+import { withClassNames } from './classNames.ts'
 
 const agents = ['old', 'new', 'other', 'server'].map(publicKey => ({ publicKey, name: 'Tom' }))
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { INTENT_SPECS } from '#node/intents/intents'
-import { createConsoleApi } from './consoleApi'
-import type { Session } from './session.svelte'
+import { createConsoleApi } from './consoleApi.ts'
+import type { Session } from './session.svelte.ts'
 
 describe('the console API', () => {
   const console = createConsoleApi({} as Session)

@@ -22,10 +22,10 @@ import type { SpaceView, SpaceCommand } from '#shared/space'
 import type { MiningStatus } from '#shared/views/production'
 import type { Status } from '#shared/views/status'
 import type { Update } from '#shared/views/update'
-import { importKey } from './node/importKey'
-import { importNode } from './node/replaceNode'
-import type { Session } from './session.svelte'
-import { consoleHelp } from '../i18n/shell/consoleHelp'
+import { importKey } from './node/importKey.ts'
+import { importNode } from './node/replaceNode.ts'
+import type { Session } from './session.svelte.ts'
+import { consoleHelp } from '../i18n/shell/consoleHelp.ts'
 
 /** The commands that take and return the same as in the node's own interface. */
 type NodeCommands = Pick<

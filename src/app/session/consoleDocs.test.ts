@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { INTENT_SPECS } from '#node/intents/intents'
-import { createConsoleApi } from './consoleApi'
-import type { Session } from './session.svelte'
+import { createConsoleApi } from './consoleApi.ts'
+import type { Session } from './session.svelte.ts'
 
 describe('docs/reference/console.md', () => {
   const page = readFileSync(new URL('../../../docs/reference/console.md', import.meta.url), 'utf8')

@@ -3,9 +3,9 @@
  * a secret: keys are not reachable from here, and only an explicit list of key-free fields is
  * copied.
  */
-import type { PageClock } from './pageClock.svelte'
-import type { Session } from './session.svelte'
-import { sessionText } from '../i18n/shell/session'
+import type { PageClock } from './pageClock.svelte.ts'
+import type { Session } from './session.svelte.ts'
+import { sessionText } from '../i18n/shell/session.ts'
 
 /**
  * The maximum number of events in the report, followed by the same kind of limit for log lines. The

@@ -3,7 +3,7 @@
  * be shorter, and a class shows the full one.
  */
 import { onChainName } from '#core/text/displayName'
-import { browserStorage } from './browserStorage'
+import { browserStorage } from './browserStorage.ts'
 
 const STORAGE_KEY = 'quorumble.displayName'
 

@@ -1,10 +1,10 @@
 import type { StartOptions } from '#shared/api'
 import type { Backend } from '#shared/workers/client'
 import type { FamilyRules } from '#shared/views/room'
-import type { Bootstrap, KeepWaiting } from './bootstrap'
-import type { RtcWire } from './rtcWire'
-import type { AgentPrograms } from './node/agentPrograms'
-import type { Settings } from './settings.svelte'
+import type { Bootstrap, KeepWaiting } from './bootstrap.ts'
+import type { RtcWire } from './rtcWire.ts'
+import type { AgentPrograms } from './node/agentPrograms.ts'
+import type { Settings } from './settings.svelte.ts'
 
 /** Whether the page belongs to a class, which is meeting or which its student is waiting for. */
 export type ClassPresence = 'none' | 'class' | 'unknown'

@@ -1,7 +1,7 @@
 /** Keeps a new tab from joining a room under the name of another tab of this browser. */
 import { databaseName } from '#platform/browser/databaseName'
 import { SlotPresence } from '#platform/browser/slotPresence'
-import type { Session } from './session.svelte'
+import type { Session } from './session.svelte.ts'
 
 /**
  * A new tab starts with the browser's last name, and expects to run that agent. If another tab runs

@@ -1,5 +1,5 @@
 /** Tells a part of the page that did not arrive from a bug. */
-import { pageLoadText } from '../i18n/shell/pageLoad'
+import { pageLoadText } from '../i18n/shell/pageLoad.ts'
 
 /** What Chromium, Firefox and Safari say when `import()` cannot download a module. */
 const FAILED_IMPORT = /dynamically imported module|Importing a module script failed/

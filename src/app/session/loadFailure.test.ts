@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { diagnoseLoadFailure } from './loadFailure'
+import { diagnoseLoadFailure } from './loadFailure.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { glide, batchChange, scheduleChange } from './motion'
+import { glide, batchChange, scheduleChange } from './motion.ts'
 
 function runGlide({ hidden = false, reduced = false } = {}) {
   vi.stubGlobal('document', { hidden })

@@ -3,12 +3,12 @@
  * receives those of the others and keeps its own identity.
  */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { HiddenMemes } from '../room/memes/gallery/hiddenMemes.svelte'
-import { StudioState } from '../room/memes/studio/studioState.svelte'
-import { fakeStorage } from '../testing/fakeStorage'
-import { AgentPrograms } from './node/agentPrograms'
-import { Settings } from './settings.svelte'
-import { AgentEditor } from '../room/agent/agentEditor.svelte'
+import { HiddenMemes } from '../room/memes/gallery/hiddenMemes.svelte.ts'
+import { StudioState } from '../room/memes/studio/studioState.svelte.ts'
+import { fakeStorage } from '../testing/fakeStorage.ts'
+import { AgentPrograms } from './node/agentPrograms.ts'
+import { Settings } from './settings.svelte.ts'
+import { AgentEditor } from '../room/agent/agentEditor.svelte.ts'
 
 /**
  * Stubs the `storage` event listeners of `window`.

@@ -2,7 +2,7 @@
  * Remembers the room in which this tab's student has entered a name, so that they are asked only
  * once.
  */
-import { browserStorage } from './browserStorage'
+import { browserStorage } from './browserStorage.ts'
 
 const STORAGE_KEY = 'quorumble.class'
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { facesOf } from '#shared/social/faces'
 import type { AgentView } from '#shared/views/agents'
-import { FakeNetwork } from '../testing/fakeBackend'
-import { avatarAt } from './avatars/avatars'
-import { MAX_DEPARTED_SHOWN } from './agentRoster'
-import { NodeState } from './nodeState.svelte'
+import { FakeNetwork } from '../testing/fakeBackend.ts'
+import { avatarAt } from './avatars/avatars.ts'
+import { MAX_DEPARTED_SHOWN } from './agentRoster.ts'
+import { NodeState } from './nodeState.svelte.ts'
 
 const HEIGHT = 10_000
 const VISITORS = 600

@@ -1,8 +1,8 @@
 /** Holds the code that this tab was given, in a link or in the class's form, until the tab has entered the class. */
 import { INVITATION_PARAMETER } from '#shared/classroom/classCode'
-import { browserStorage, loadJson, saveJson } from './browserStorage'
-import { repairHash } from './navigation/repairHash'
-import { openClass } from './openClass.svelte'
+import { browserStorage, loadJson, saveJson } from './browserStorage.ts'
+import { repairHash } from './navigation/repairHash.ts'
+import { openClass } from './openClass.svelte.ts'
 
 const STORAGE_KEY = 'quorumble.class.offer'
 

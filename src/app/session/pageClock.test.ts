@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { Announcer } from './announcer.svelte'
-import { PageClock, SUSPEND_THRESHOLD_MS } from './pageClock.svelte'
+import { Announcer } from './announcer.svelte.ts'
+import { PageClock, SUSPEND_THRESHOLD_MS } from './pageClock.svelte.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())

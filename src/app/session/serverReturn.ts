@@ -1,5 +1,5 @@
 /** Tells the parts of the page that have failed to load when to try again. */
-import { diagnoseLoadFailure } from './loadFailure'
+import { diagnoseLoadFailure } from './loadFailure.ts'
 
 /** The time between two checks whether the page's server responds again. */
 const CHECK_MS = 5000

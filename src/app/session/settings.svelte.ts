@@ -1,7 +1,7 @@
 /** Stores the user's preferences and what this tab needs to resume its node after a reload. */
 import type { Checkpoint } from '#shared/views/light'
 import type { FamilyRules } from '#shared/views/room'
-import { loadFields, saveFields, onStorageChange } from './browserStorage'
+import { loadFields, saveFields, onStorageChange } from './browserStorage.ts'
 
 export type Theme = 'auto' | 'light' | 'dark'
 export interface Transports {

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { t } from '../i18n'
-  import { helpText } from '../i18n/shell/help'
-  import { useApp } from '../session/appContext'
-  import { STATUS_ICON } from '../room/chain/blockStatus'
+  import { t } from '../i18n/index.ts'
+  import { helpText } from '../i18n/shell/help.ts'
+  import { useApp } from '../session/appContext.ts'
+  import { STATUS_ICON } from '../room/chain/blockStatus.ts'
   import Dialog from '../ui/Dialog.svelte'
 
   let { onclose }: { onclose: () => void } = $props()

@@ -1,14 +1,14 @@
 <script lang="ts">
   import { untrack, type Component } from 'svelte'
   import { parseLabLink } from '#shared/lab/labLink'
-  import { t } from '../i18n'
+  import { t } from '../i18n/index.ts'
   import FailedPart from '../ui/FailedPart.svelte'
-  import { useApp } from '../session/appContext'
-  import type { Route } from '../session/navigation/routes'
+  import { useApp } from '../session/appContext.ts'
+  import type { Route } from '../session/navigation/routes.ts'
   import Workspace from '../lab/Workspace.svelte'
   import AvatarProvider from '../lab/AvatarProvider.svelte'
   import WayBack from '../ui/WayBack.svelte'
-  import { parseLabPath } from '../lab/labRoutes'
+  import { parseLabPath } from '../lab/labRoutes.ts'
   import RoomReplay from '../lab/roomReplay/RoomReplay.svelte'
 
   /**

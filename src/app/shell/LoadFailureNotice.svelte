@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { diagnoseLoadFailure, type LoadFailureCause } from '../session/loadFailure'
+  import { diagnoseLoadFailure, type LoadFailureCause } from '../session/loadFailure.ts'
   import RejoinCard from '../room/joining/RejoinCard.svelte'
 
   /**

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { t } from '../i18n'
-  import { useApp } from '../session/appContext'
-  import { sectionOf, SECTIONS, TAB_HREFS } from '../session/navigation/sections'
+  import { t } from '../i18n/index.ts'
+  import { useApp } from '../session/appContext.ts'
+  import { sectionOf, SECTIONS, TAB_HREFS } from '../session/navigation/sections.ts'
   import Avatar from '../ui/avatars/Avatar.svelte'
 
   /** The main navigation. It is in the header of a wide window, and a bottom bar on a phone. */

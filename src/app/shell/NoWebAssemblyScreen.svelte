@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { WebAssemblyProblem } from '#shared/workers/webAssembly'
-  import { webAssemblyText as text } from '../i18n/shell/webAssembly'
+  import { webAssemblyText as text } from '../i18n/shell/webAssembly.ts'
 
   /** Replaces every screen that needs a node or the simulator while WebAssembly is unavailable. */
   let { problem }: { problem: WebAssemblyProblem } = $props()

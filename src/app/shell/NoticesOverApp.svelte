@@ -1,13 +1,13 @@
 <script lang="ts">
   import { onDestroy, tick, untrack, type Snippet } from 'svelte'
-  import { appView } from '../session/appView.svelte'
-  import { statusLine } from '../class/student/statusLine'
-  import type { Student } from '../class/student/student.svelte'
-  import { classText } from '../i18n/class/classroom'
-  import { statusLineText } from '../i18n/class/statusLine'
-  import { studentText } from '../i18n/class/student'
+  import { appView } from '../session/appView.svelte.ts'
+  import { statusLine } from '../class/student/statusLine.ts'
+  import type { Student } from '../class/student/student.svelte.ts'
+  import { classText } from '../i18n/class/classroom.ts'
+  import { statusLineText } from '../i18n/class/statusLine.ts'
+  import { studentText } from '../i18n/class/student.ts'
   import Dialog from '../ui/Dialog.svelte'
-  import type { Condition } from '../room/nodeCondition'
+  import type { Condition } from '../room/nodeCondition.ts'
   import StatusBar from './StatusBar.svelte'
 
   interface Props {

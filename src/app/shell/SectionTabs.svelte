@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { t } from '../i18n'
-  import { useApp } from '../session/appContext'
-  import { sectionOf, TAB_HREFS, tabOf } from '../session/navigation/sections'
+  import { t } from '../i18n/index.ts'
+  import { useApp } from '../session/appContext.ts'
+  import { sectionOf, TAB_HREFS, tabOf } from '../session/navigation/sections.ts'
   import TabLinks from '../ui/TabLinks.svelte'
 
   /**

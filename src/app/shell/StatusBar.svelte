@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { t } from '../i18n'
-  import { useApp } from '../session/appContext'
-  import { showsSimulation } from '../session/navigation/sections'
-  import { scheduledChangeText } from '../ui/familyText'
-  import { openClass } from '../session/openClass.svelte'
-  import { isFinalising } from '../room/live/roomProgress'
-  import { describeTurn } from '../room/joining/committeeTurn'
-  import { INACTIVE_REASONS, isReturning, isVoting } from '../room/why/isVoting'
+  import { t } from '../i18n/index.ts'
+  import { useApp } from '../session/appContext.ts'
+  import { showsSimulation } from '../session/navigation/sections.ts'
+  import { scheduledChangeText } from '../ui/familyText.ts'
+  import { openClass } from '../session/openClass.svelte.ts'
+  import { isFinalising } from '../room/live/roomProgress.ts'
+  import { describeTurn } from '../room/joining/committeeTurn.ts'
+  import { INACTIVE_REASONS, isReturning, isVoting } from '../room/why/isVoting.ts'
   import WhyButton from '../room/why/WhyButton.svelte'
 
   /**

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { t } from '../i18n'
-  import { useApp } from '../session/appContext'
-  import type { Theme } from '../session/settings.svelte'
+  import { t } from '../i18n/index.ts'
+  import { useApp } from '../session/appContext.ts'
+  import type { Theme } from '../session/settings.svelte.ts'
 
   const { session, announcer } = useApp()
   const NEXT: Record<Theme, Theme> = { auto: 'light', light: 'dark', dark: 'auto' }

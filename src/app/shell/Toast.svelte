@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { useApp } from '../session/appContext'
+  import { useApp } from '../session/appContext.ts'
 
   /**
    * Shows the current announcement at the bottom of the window, or at the top if it would cover a control that the

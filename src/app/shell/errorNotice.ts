@@ -1,8 +1,8 @@
 /** Shows an uncaught error in front of any screen. It uses no Svelte, because rendering may be what has failed. */
-import { errorNoticeText as text } from '../i18n/shell/errorNotice'
-import { isLoadFailure } from '../session/lazyLoading'
-import { LOAD_RETRY_EVENT } from '../session/serverReturn'
-import { Dismissals, isPagesFault } from './uncaughtErrors'
+import { errorNoticeText as text } from '../i18n/shell/errorNotice.ts'
+import { isLoadFailure } from '../session/lazyLoading.ts'
+import { LOAD_RETRY_EVENT } from '../session/serverReturn.ts'
+import { Dismissals, isPagesFault } from './uncaughtErrors.ts'
 import './errorNotice.css'
 
 /** Safari and Firefox fail a page's requests shortly before they leave it. Such an error is not worth a notice. */

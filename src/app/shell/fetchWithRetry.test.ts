@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { fetchWithRetry } from './fetchWithRetry'
+import { fetchWithRetry } from './fetchWithRetry.ts'
 
 const URL = 'http://host/a.js'
 const ok = async () => new Response('code')

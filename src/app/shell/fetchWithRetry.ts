@@ -1,6 +1,6 @@
 import { pauseForRestart } from '#shared/serverRestart'
 import { isTemporaryStatus } from '#shared/serverUrl'
-import { pageLoadText } from '../i18n/shell/pageLoad'
+import { pageLoadText } from '../i18n/shell/pageLoad.ts'
 
 /** How long the first attempt may take before another one starts. Each retry gets twice as long. */
 const FIRST_TIMEOUT_MS = 15_000

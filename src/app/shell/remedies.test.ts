@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { FakeNetwork } from '../testing/fakeBackend'
-import { losslessAdvice, remediesFor } from './remedies'
+import { FakeNetwork } from '../testing/fakeBackend.ts'
+import { losslessAdvice, remediesFor } from './remedies.ts'
 
 const { agents, status } = new FakeNetwork(5).slices()
 const away = agents.map((agent, i) => ({ ...agent, online: i !== 4 }))

@@ -4,10 +4,10 @@
  */
 import type { AgentView } from '#shared/views/agents'
 import type { Status } from '#shared/views/status'
-import { pauseText } from '../i18n/class/pausedRoom'
-import type { Condition } from '../room/nodeCondition'
-import { hearsNoVotes } from '../room/joining/committeeTurn'
-import { absentAuthority } from '../room/joining/governance'
+import { pauseText } from '../i18n/class/pausedRoom.ts'
+import type { Condition } from '../room/nodeCondition.ts'
+import { hearsNoVotes } from '../room/joining/committeeTurn.ts'
+import { absentAuthority } from '../room/joining/governance.ts'
 
 export type Remedy =
   | 'reload'

@@ -1,6 +1,6 @@
 /** Shows a notice for as long as part of the page is waiting for the server to restart. */
 import { RESTART_POLL_MS, SERVER_WAIT_EVENT } from '#shared/serverRestart'
-import { serverWaitText } from '../i18n/shell/serverWait'
+import { serverWaitText } from '../i18n/shell/serverWait.ts'
 import './serverWaitNotice.css'
 
 /** The notice outlasts one pause and the request after it, so that it does not flicker. */

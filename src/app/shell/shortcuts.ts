@@ -2,8 +2,8 @@
  * Handles single-key shortcuts. The user can turn them off, and they never fire in a text field or
  * dialog (WCAG 2.1.4), or beside an application.
  */
-import type { App } from '../session/appContext'
-import { TAB_HREFS } from '../session/navigation/sections'
+import type { App } from '../session/appContext.ts'
+import { TAB_HREFS } from '../session/navigation/sections.ts'
 
 /** The address that each key opens. A released key keeps its meaning. */
 const SCREEN_KEYS = new Map([

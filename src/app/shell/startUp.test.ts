@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { isPartOfStartUp, START_UP_MS } from './startUp'
+import { isPartOfStartUp, START_UP_MS } from './startUp.ts'
 
 it('reports a node that still connects only once its start is over', () => {
   expect(isPartOfStartUp({ kind: 'connecting' }, 0)).toBe(true)

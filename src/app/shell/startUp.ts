@@ -1,5 +1,5 @@
 /** Tells the first moments of a node from a problem, so that no banner comes and goes while the page opens. */
-import type { Condition } from '../room/nodeCondition'
+import type { Condition } from '../room/nodeCondition.ts'
 
 /** How long a node may look for its peers before the banner says so. Most find them within a second or two. */
 export const START_UP_MS = 10_000

@@ -3,8 +3,8 @@
  * testnet are easy to distinguish.
  */
 import type { Status } from '#shared/views/status'
-import { t } from '../i18n'
-import type { Avatar } from '../session/avatars/avatars'
+import { t } from '../i18n/index.ts'
+import type { Avatar } from '../session/avatars/avatars.ts'
 import { isolate } from '#core/text/direction'
 
 /** @param status the running node's status, or null if this tab is not a node */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { pageLoadText } from '../i18n/shell/pageLoad'
-import { isLoadFailure } from '../session/lazyLoading'
-import { Dismissals, isPagesFault } from './uncaughtErrors'
+import { pageLoadText } from '../i18n/shell/pageLoad.ts'
+import { isLoadFailure } from '../session/lazyLoading.ts'
+import { Dismissals, isPagesFault } from './uncaughtErrors.ts'
 
 const CODE = 'https://school.example/assets/'
 const thrownAt = (stack: string, message = 'No') => Object.assign(new Error(message), { stack })

@@ -1,10 +1,10 @@
 import { online } from 'svelte/reactivity/window'
-import { serverLink } from '../room/connection/serverLink.svelte'
-import { serverTrouble } from '../room/connection/serverTrouble.svelte'
-import { missingInPause } from '../room/joining/pauseDetection'
-import type { App } from '../session/appContext'
-import { conditionOf } from '../room/nodeCondition'
-import type { Condition } from '../room/nodeCondition'
+import { serverLink } from '../room/connection/serverLink.svelte.ts'
+import { serverTrouble } from '../room/connection/serverTrouble.svelte.ts'
+import { missingInPause } from '../room/joining/pauseDetection.ts'
+import type { App } from '../session/appContext.ts'
+import { conditionOf } from '../room/nodeCondition.ts'
+import type { Condition } from '../room/nodeCondition.ts'
 
 /** Tracks the live node's most important problem. Call it while a component initialises. */
 export function watchCondition({ session, clock }: App): { readonly current: Condition } {

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { useApp } from '../session/appContext'
-  import { finalHeightOf, summariseFinality } from './finalitySummary'
-  import type { NodeRow } from './testnetRows'
+  import { useApp } from '../session/appContext.ts'
+  import { finalHeightOf, summariseFinality } from './finalitySummary.ts'
+  import type { NodeRow } from './testnetRows.ts'
 
   /** The summary above the table. It claims finality only after seeing the final height rise. */
   let { rows }: { rows: readonly NodeRow[] } = $props()

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { useApp } from '../session/appContext'
-  import { newAgentHref } from '../session/navigation/newAgentLink'
+  import { useApp } from '../session/appContext.ts'
+  import { newAgentHref } from '../session/navigation/newAgentLink.ts'
 
   /** Opens a tab in this tab's testnet. It runs the stored `identity`, or else the first that is free. */
   let { text, label, identity }: { text: string; label?: string; identity?: string | null } = $props()

@@ -1,16 +1,16 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import { MAX_TESTNET_WORKERS, TESTNET_HEARTBEAT_TTL } from '#shared/testnet'
-  import { conflictRuleText } from '../i18n/social/conflictRule'
-  import { testnetText as text } from '../i18n/node/testnet'
-  import { useApp } from '../session/appContext'
-  import { describeRules, familyText } from '../ui/familyText'
+  import { conflictRuleText } from '../i18n/social/conflictRule.ts'
+  import { testnetText as text } from '../i18n/node/testnet.ts'
+  import { useApp } from '../session/appContext.ts'
+  import { describeRules, familyText } from '../ui/familyText.ts'
   import JoinPanel from '../room/joining/JoinPanel.svelte'
   import FinalityLine from './FinalityLine.svelte'
   import NewTabLink from './NewTabLink.svelte'
   import SidesPicture from './SidesPicture.svelte'
-  import type { Testnet } from './testnet.svelte'
-  import type { TestnetPlan } from './testnetPlan'
+  import type { Testnet } from './testnet.svelte.ts'
+  import type { TestnetPlan } from './testnetPlan.ts'
   import TestnetTable from './TestnetTable.svelte'
 
   /** The testnet that this tab is in: its rules, its summary, its controls and its nodes. Below a guide, a picture of the sides comes first. */

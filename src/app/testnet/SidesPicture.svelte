@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { sidesText as text, testnetText } from '../i18n/node/testnet'
+  import { sidesText as text, testnetText } from '../i18n/node/testnet.ts'
   import Avatar from '../ui/avatars/Avatar.svelte'
-  import { sideChainsOf } from './sideChains'
-  import type { NodeRow } from './testnetRows'
+  import { sideChainsOf } from './sideChains.ts'
+  import type { NodeRow } from './testnetRows.ts'
 
   /** Draws the end of each side's chain: its final blocks, and the tentative ones above them. */
   let { rows }: { rows: readonly NodeRow[] } = $props()

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { splitGuideText as text, testnetText } from '../i18n/node/testnet'
-  import { loadWork, saveWork } from '../session/drafts/tabWork'
-  import { saveFirstHourEnd } from '../session/progress/courseProgress'
-  import { DEFAULT_TESTNET, type TestnetPlan } from './testnetPlan'
+  import { splitGuideText as text, testnetText } from '../i18n/node/testnet.ts'
+  import { loadWork, saveWork } from '../session/drafts/tabWork.ts'
+  import { saveFirstHourEnd } from '../session/progress/courseProgress.ts'
+  import { DEFAULT_TESTNET, type TestnetPlan } from './testnetPlan.ts'
 
   /** Tells a learner who has finished the course's first hour what to do next with a testnet. */
   let {

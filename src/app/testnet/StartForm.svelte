@@ -1,12 +1,12 @@
 <script lang="ts">
   import { MAX_TESTNET_WORKERS, type TestnetChoice } from '#shared/testnet'
-  import { t } from '../i18n'
-  import { testnetText } from '../i18n/node/testnet'
-  import { keptFields } from '../session/drafts/keptFields.svelte'
+  import { t } from '../i18n/index.ts'
+  import { testnetText } from '../i18n/node/testnet.ts'
+  import { keptFields } from '../session/drafts/keptFields.svelte.ts'
   import ConflictRuleChoice from '../ui/ConflictRuleChoice.svelte'
   import FamilyChoice from '../ui/FamilyChoice.svelte'
-  import { familyText } from '../ui/familyText'
-  import { DEFAULT_TESTNET } from './testnetPlan'
+  import { familyText } from '../ui/familyText.ts'
+  import { DEFAULT_TESTNET } from './testnetPlan.ts'
 
   /**
    * Lets the user choose the rules, the size and the company of a new testnet, and start it. The first form that a

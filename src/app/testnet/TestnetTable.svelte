@@ -1,12 +1,12 @@
 <script lang="ts">
   import { PRESETS, type PresetName } from '#agent/config/presets'
-  import { testnetText as text } from '../i18n/node/testnet'
-  import { useApp } from '../session/appContext'
+  import { testnetText as text } from '../i18n/node/testnet.ts'
+  import { useApp } from '../session/appContext.ts'
   import Avatar from '../ui/avatars/Avatar.svelte'
-  import { formatAmount } from '../i18n/formatAmount'
+  import { formatAmount } from '../i18n/formatAmount.ts'
   import NewTabLink from './NewTabLink.svelte'
-  import type { Testnet } from './testnet.svelte'
-  import type { NodeRow } from './testnetRows'
+  import type { Testnet } from './testnet.svelte.ts'
+  import type { NodeRow } from './testnetRows.ts'
 
   /** The testnet's nodes with their controls. On a narrow screen, each row becomes a card. */
   let { testnet }: { testnet: Testnet } = $props()

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { Status } from '#shared/views/status'
-import { summariseFinality } from './finalitySummary'
-import type { NodeReport } from './nodeReports'
-import { newWorkerPlan, partitionOf, peersToCut } from './testnetPlan'
-import { rowsOf } from './testnetRows'
+import { summariseFinality } from './finalitySummary.ts'
+import type { NodeReport } from './nodeReports.ts'
+import { newWorkerPlan, partitionOf, peersToCut } from './testnetPlan.ts'
+import { rowsOf } from './testnetRows.ts'
 
 const IDS = ['p0', 'p1', 'p2', 'p3']
 const NETWORK_ID = 'ab'.repeat(32)

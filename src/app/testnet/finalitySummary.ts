@@ -1,6 +1,6 @@
 /** Says in one line whether the testnet's blocks are becoming final, and why not. */
-import { testnetText } from '../i18n/node/testnet'
-import type { NodeRow } from './testnetRows'
+import { testnetText } from '../i18n/node/testnet.ts'
+import type { NodeRow } from './testnetRows.ts'
 
 export interface FinalitySummary {
   /** `waiting` means that enough validators are connected, but no new final block shows it yet. */

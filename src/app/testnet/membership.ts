@@ -6,11 +6,11 @@ import type { NodeApi } from '#shared/api'
 import type { TestnetMember } from '#shared/testnet'
 import type { Hex } from '#shared/hex'
 import type { Status } from '#shared/views/status'
-import type { Session } from '../session/session.svelte'
-import { standForHost } from './hostElection'
-import { ReportChannel, type NodeReport } from './nodeReports'
-import { peersToCut, type TestnetPlan } from './testnetPlan'
-import { WorkerNode } from './workerNode'
+import type { Session } from '../session/session.svelte.ts'
+import { standForHost } from './hostElection.ts'
+import { ReportChannel, type NodeReport } from './nodeReports.ts'
+import { peersToCut, type TestnetPlan } from './testnetPlan.ts'
+import { WorkerNode } from './workerNode.ts'
 
 interface Listener {
   onReports(own: NodeReport, others: NodeReport[]): void

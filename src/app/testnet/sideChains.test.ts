@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { sideChainsOf } from './sideChains'
+import { sideChainsOf } from './sideChains.ts'
 
 const row = (side, finalHeight, height) => ({ side, status: { finalHeight, height } })
 const figuresOf = rows =>

@@ -1,6 +1,6 @@
 /** How far the chain has come on each side of a testnet. */
-import type { Side } from './testnetPlan'
-import type { NodeRow } from './testnetRows'
+import type { Side } from './testnetPlan.ts'
+import type { NodeRow } from './testnetRows.ts'
 
 export interface SideChain {
   side: Side

@@ -9,15 +9,15 @@ import type { ApiResult } from '#shared/apiResult'
 import { callOnce } from '#shared/workers/client'
 import { messageOf } from '#shared/text/errorMessage'
 import { MAX_TESTNET_WORKERS, type TestnetChoice } from '#shared/testnet'
-import { testnetText } from '../i18n/node/testnet'
-import { browserStorage, saveJson } from '../session/browserStorage'
-import { StoredBots } from '../session/node/storedBots'
-import { forgetNodesOf } from '../session/node/storedNodes'
-import type { Session } from '../session/session.svelte'
-import { TESTNET_STORAGE_KEY } from '../session/settings.svelte'
-import { chosenName, nameToJoinUnder } from '../room/joining/chosenName.svelte'
-import { Membership } from './membership'
-import type { NodeReport } from './nodeReports'
+import { testnetText } from '../i18n/node/testnet.ts'
+import { browserStorage, saveJson } from '../session/browserStorage.ts'
+import { StoredBots } from '../session/node/storedBots.ts'
+import { forgetNodesOf } from '../session/node/storedNodes.ts'
+import type { Session } from '../session/session.svelte.ts'
+import { TESTNET_STORAGE_KEY } from '../session/settings.svelte.ts'
+import { chosenName, nameToJoinUnder } from '../room/joining/chosenName.svelte.ts'
+import { Membership } from './membership.ts'
+import type { NodeReport } from './nodeReports.ts'
 import {
   CHAOS_TESTNET,
   isChaosTestnet,
@@ -28,9 +28,9 @@ import {
   partitionOf,
   sideOf,
   withTab
-} from './testnetPlan'
-import type { TestnetPlan, WorkerPlan } from './testnetPlan'
-import { rowsOf } from './testnetRows'
+} from './testnetPlan.ts'
+import type { TestnetPlan, WorkerPlan } from './testnetPlan.ts'
+import { rowsOf } from './testnetRows.ts'
 
 export class Testnet {
   /** The plans of all testnets that this browser stores, newest first. */

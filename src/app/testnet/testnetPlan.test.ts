@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { fakeHash } from '../testing/fakeBackend'
-import { fakeStorage } from '../testing/fakeStorage'
-import { isChaosTestnet, loadPlans, newWorkerPlan } from './testnetPlan'
+import { fakeHash } from '../testing/fakeBackend.ts'
+import { fakeStorage } from '../testing/fakeStorage.ts'
+import { isChaosTestnet, loadPlans, newWorkerPlan } from './testnetPlan.ts'
 
 const member = { name: 'GiggleBot', publicKey: fakeHash(9), peerId: 'peer' }
 const worker = { member, isStopped: true, restarts: 2, preset: null }

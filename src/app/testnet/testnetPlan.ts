@@ -7,8 +7,8 @@ import { CONFLICT_RULES } from '#shared/views/room'
 import { CAST } from '#shared/social/bots'
 import { MAX_TESTNET_WORKERS, type TestnetChoice, type TestnetMember } from '#shared/testnet'
 import type { Hex } from '#shared/hex'
-import { loadFields } from '../session/browserStorage'
-import { CHAOS_ROOM_STORAGE_KEY, TESTNET_STORAGE_KEY } from '../session/settings.svelte'
+import { loadFields } from '../session/browserStorage.ts'
+import { CHAOS_ROOM_STORAGE_KEY, TESTNET_STORAGE_KEY } from '../session/settings.svelte.ts'
 
 export const DEFAULT_TESTNET: TestnetChoice = {
   size: 4,

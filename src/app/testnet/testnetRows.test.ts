@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import type { NodeReport } from './nodeReports'
-import { withTab, type TestnetPlan } from './testnetPlan'
-import { rowsOf } from './testnetRows'
+import type { NodeReport } from './nodeReports.ts'
+import { withTab, type TestnetPlan } from './testnetPlan.ts'
+import { rowsOf } from './testnetRows.ts'
 
 const tab = (name: string, identity = `slot of ${name}`) => ({
   member: { name, publicKey: name, peerId: name },

@@ -1,7 +1,7 @@
 /** Combines the plan and the nodes' reports into the rows of the table. */
 import type { TestnetMember } from '#shared/testnet'
-import type { NodeReport } from './nodeReports'
-import { sideOf, type Side, type TabPlan, type TestnetPlan } from './testnetPlan'
+import type { NodeReport } from './nodeReports.ts'
+import { sideOf, type Side, type TabPlan, type TestnetPlan } from './testnetPlan.ts'
 
 export interface NodeRow extends NodeReport {
   key: string

@@ -6,11 +6,11 @@ import { messageOf } from '#shared/text/errorMessage'
 import { botName } from '#shared/social/bots'
 import type { Hex } from '#shared/hex'
 import type { Status } from '#shared/views/status'
-import { testnetText } from '../i18n/node/testnet'
-import type { NodeReport } from './nodeReports'
-import { fetchPresetProgram } from '../room/agent/presetProgram'
-import { testnetStartOptions } from './startOptions'
-import type { WorkerPlan } from './testnetPlan'
+import { testnetText } from '../i18n/node/testnet.ts'
+import type { NodeReport } from './nodeReports.ts'
+import { fetchPresetProgram } from '../room/agent/presetProgram.ts'
+import { testnetStartOptions } from './startOptions.ts'
+import type { WorkerPlan } from './testnetPlan.ts'
 
 /** How long a node may take to close its store before its worker is terminated. */
 const STOP_TIMEOUT_MS = 3000

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { nameInClass } from '../session/openClass.svelte'
-  import { t } from '../i18n'
-  import { useApp } from '../session/appContext'
+  import { nameInClass } from '../session/openClass.svelte.ts'
+  import { t } from '../i18n/index.ts'
+  import { useApp } from '../session/appContext.ts'
   import Avatar from './avatars/Avatar.svelte'
-  import { namesakeTag } from './namesakeTag'
+  import { namesakeTag } from './namesakeTag.ts'
 
   let { publicKey, name, mine = false }: { publicKey: string; name: string; mine?: boolean } = $props()
   const { session } = useApp()

@@ -1,8 +1,8 @@
 <script lang="ts" generics="T extends Named">
   import type { Snippet } from 'svelte'
-  import { searchText as text } from '../i18n/ui/agentSearch'
-  import { useApp } from '../session/appContext'
-  import { findAgents, type Named } from './findAgents'
+  import { searchText as text } from '../i18n/ui/agentSearch.ts'
+  import { useApp } from '../session/appContext.ts'
+  import { findAgents, type Named } from './findAgents.ts'
 
   /**
    * Passes at most `limit` agents to its content, and adds a search field if there are more. The

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { searchText } from '../i18n/ui/agentSearch'
-  import { useApp } from '../session/appContext'
+  import { searchText } from '../i18n/ui/agentSearch.ts'
+  import { useApp } from '../session/appContext.ts'
 
   /** Marks an agent that is not in the room. It sits on its positioned parent's upper edge, so it moves nothing. */
   let { publicKey }: { publicKey: string } = $props()

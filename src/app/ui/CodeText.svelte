@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { nonBreaking } from '../i18n/nonBreaking'
+  import { nonBreaking } from '../i18n/nonBreaking.ts'
 
   /** Text in which backticks mark code. */
   let { text }: { text: string } = $props()

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { CONFLICT_RULES, type ConflictRule } from '#shared/views/room'
-  import { conflictRuleText as text } from '../i18n/social/conflictRule'
+  import { conflictRuleText as text } from '../i18n/social/conflictRule.ts'
 
   /** Lets the founder of a room or testnet choose how its disputes are decided. */
   let { rule = $bindable() }: { rule: ConflictRule } = $props()

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { t } from '../i18n'
-  import { useApp } from '../session/appContext'
-  import { copyText } from './clipboard'
+  import { t } from '../i18n/index.ts'
+  import { useApp } from '../session/appContext.ts'
+  import { copyText } from './clipboard.ts'
 
   let {
     text,

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { t } from '../i18n'
-  import { useApp } from '../session/appContext'
+  import { t } from '../i18n/index.ts'
+  import { useApp } from '../session/appContext.ts'
   import Avatar from './avatars/Avatar.svelte'
   import NoBreakText from './NoBreakText.svelte'
 

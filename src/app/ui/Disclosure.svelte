@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte'
-  import { useApp } from '../session/appContext'
-  import { repairHash } from '../session/navigation/repairHash'
+  import { useApp } from '../session/appContext.ts'
+  import { repairHash } from '../session/navigation/repairHash.ts'
 
   /**
    * A section whose details the user opens on request. Only the user closes it, and it is still open

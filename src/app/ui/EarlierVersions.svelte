@@ -1,5 +1,5 @@
 <script lang="ts" generics="Version extends { at: number }">
-  import { draftText as text } from '../i18n/ui/drafts'
+  import { draftText as text } from '../i18n/ui/drafts.ts'
   import Disclosure from './Disclosure.svelte'
 
   /** Lists the work that a preset, a file, a link, a reset or another tab has replaced, if there is any. */

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { t } from '../i18n'
-  import { retryFailedLoads } from '../session/serverReturn'
+  import { t } from '../i18n/index.ts'
+  import { retryFailedLoads } from '../session/serverReturn.ts'
 
   /** Stands in for a part of the page that has not loaded. A browser repeats some failures until the page is reloaded. */
   let { isScreen = false }: { isScreen?: boolean } = $props()

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { FamilyRules } from '#shared/views/room'
-  import { familyChoiceText } from '../i18n/ui/familyChoice'
-  import { familyText, modeName } from './familyText'
-  import { capitalise } from '../i18n/format'
+  import { familyChoiceText } from '../i18n/ui/familyChoice.ts'
+  import { familyText, modeName } from './familyText.ts'
+  import { capitalise } from '../i18n/format.ts'
 
   /**
    * Lets the user select a consensus family and, if it has several variants (modes), one of them.

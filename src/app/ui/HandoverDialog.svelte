@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { t } from '../i18n'
-  import { handoverText } from '../i18n/ui/handover'
-  import { copyBySelection } from './copyBySelection'
+  import { t } from '../i18n/index.ts'
+  import { handoverText } from '../i18n/ui/handover.ts'
+  import { copyBySelection } from './copyBySelection.ts'
 
   /**
    * Shows content that the browser may not have copied or saved. It does not use `Dialog`, because

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import type { HTMLInputAttributes } from 'svelte/elements'
-  import { nameProblem } from './nameFeedback'
+  import { nameProblem } from './nameFeedback.ts'
 
   /**
    * A field for a name in any script, which reports a problem as the user types. It never changes

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { HTMLInputAttributes } from 'svelte/elements'
-  import { formatForInput, parseNumber, type NumberRule } from './parseNumber'
+  import { formatForInput, parseNumber, type NumberRule } from './parseNumber.ts'
 
   /**
    * A number field for forms. It shows its error below the input and blocks submission through the

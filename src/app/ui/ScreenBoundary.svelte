@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { errorNoticeText as text } from '../i18n/shell/errorNotice'
+  import { errorNoticeText as text } from '../i18n/shell/errorNotice.ts'
 
   /**
    * Replaces a screen that throws while it renders, because it would otherwise keep showing its earlier state.

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { GLOSSARY } from '../i18n/learn/glossary'
-  import type { TermId } from '../i18n/learn/glossary'
-  import type { AnyTermId } from '../i18n/learn/ownTerms'
-  import { glossaryHref } from '../session/navigation/learnLinks'
+  import { GLOSSARY } from '../i18n/learn/glossary.ts'
+  import type { TermId } from '../i18n/learn/glossary.ts'
+  import type { AnyTermId } from '../i18n/learn/ownTerms.ts'
+  import { glossaryHref } from '../session/navigation/learnLinks.ts'
 
   /** A row of links into the glossary. Quorumble's own terms bring their names, so that only the glossary loads them. */
   let { terms }: { terms: readonly (TermId | { id: AnyTermId; term: string })[] } = $props()

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { CourseEntry } from '../session/progress/outline'
+  import type { CourseEntry } from '../session/progress/outline.ts'
 
   let origin: CourseEntry | null = null
 
@@ -10,10 +10,10 @@
 </script>
 
 <script lang="ts">
-  import { t } from '../i18n'
-  import { backTo, backToLesson } from '../i18n/lab/lessonLink'
-  import { useApp } from '../session/appContext'
-  import { SECTIONS } from '../session/navigation/sections'
+  import { t } from '../i18n/index.ts'
+  import { backTo, backToLesson } from '../i18n/lab/lessonLink.ts'
+  import { useApp } from '../session/appContext.ts'
+  import { SECTIONS } from '../session/navigation/sections.ts'
 
   /** Leads back to the lesson that linked here, or from a term to the screen outside Learn that uses it. */
   const { router } = useApp()

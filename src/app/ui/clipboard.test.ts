@@ -1,9 +1,9 @@
 import { afterEach, expect, it, vi } from 'vitest'
 
 const offerManualCopy = vi.fn()
-vi.doMock('./handover', () => ({ offerManualCopy }))
+vi.doMock('./handover.ts', () => ({ offerManualCopy }))
 vi.resetModules()
-const { copyText } = await import('./clipboard')
+const { copyText } = await import('./clipboard.ts')
 
 afterEach(() => void vi.unstubAllGlobals())
 

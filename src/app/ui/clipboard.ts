@@ -2,7 +2,7 @@
  * Copies text to the clipboard, with a fallback for insecure contexts (such as a teacher's laptop
  * on plain HTTP), which have no Clipboard API.
  */
-import { copyBySelection } from './copyBySelection'
+import { copyBySelection } from './copyBySelection.ts'
 
 /**
  * Call this directly in the click handler, and pass a promise if the text is not ready yet. Safari
@@ -23,7 +23,7 @@ export async function copyText(text: string | Promise<string>): Promise<boolean>
   } catch {
     const ready = await text
     if (copyBySelection(ready)) return true
-    void import('./handover').then(({ offerManualCopy }) => offerManualCopy(ready))
+    void import('./handover.ts').then(({ offerManualCopy }) => offerManualCopy(ready))
     return false
   }
 }

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { Candidate } from '#shared/views/chain'
 import { FAMILIES } from '#core/families/registry'
-import { t } from '../i18n'
-import { explainRanking } from '../i18n/room/rankingExplanations'
-import { describeRules, familyName, familyText, modeName, rulesName, scheduledChangeText } from './familyText'
-import { isKnownInAdvance } from '../session/proposerRanking'
+import { t } from '../i18n/index.ts'
+import { explainRanking } from '../i18n/room/rankingExplanations.ts'
+import { describeRules, familyName, familyText, modeName, rulesName, scheduledChangeText } from './familyText.ts'
+import { isKnownInAdvance } from '../session/proposerRanking.ts'
 
 const families = FAMILIES.map(({ name, modes }) => ({ name, modes: [...modes] }))
 const all = families.flatMap(({ name, modes }) => modes.map(mode => ({ family: name, mode })))

@@ -5,9 +5,9 @@
 import type { Candidate } from '#shared/views/chain'
 import type { FamilyRules } from '#shared/views/room'
 import type { Status } from '#shared/views/status'
-import { t } from '../i18n'
-import type { FamilyText } from '../i18n/room/families'
-import { isKnownInAdvance } from '../session/proposerRanking'
+import { t } from '../i18n/index.ts'
+import type { FamilyText } from '../i18n/room/families.ts'
+import { isKnownInAdvance } from '../session/proposerRanking.ts'
 
 /** Turns `firstToQuorum` into `first to quorum`, for names that have no UI text. */
 const splitCamelCase = (name: string) => name.replace(/([a-z])([A-Z])/g, '$1 $2').toLowerCase()

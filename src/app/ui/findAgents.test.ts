@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { findAgents } from './findAgents'
+import { findAgents } from './findAgents.ts'
 
 const agents = [...Array.from({ length: 1300 }, (_, i) => `Student ${i}`), 'Chloé Zoeller', 'Zoë'].map(name => ({
   name,

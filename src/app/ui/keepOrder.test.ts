@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { keepOrder } from './keepOrder'
+import { keepOrder } from './keepOrder.ts'
 
 const agents = (...names: string[]) => names.map(name => ({ publicKey: name.toLowerCase(), name }))
 

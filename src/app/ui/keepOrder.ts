@@ -1,4 +1,4 @@
-import type { Named } from './findAgents'
+import type { Named } from './findAgents.ts'
 
 /**
  * Updates a list of agents without moving any: newcomers go to the end, in the order of their names.

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { nameProblem, onChainNote } from './nameFeedback'
+import { nameProblem, onChainNote } from './nameFeedback.ts'
 
 it.each([
   ['a'.repeat(65), /too long. Shorten it to 64/],

@@ -1,6 +1,6 @@
 /** What a field says about the name in it. */
 import { checkDisplayName } from '#core/text/displayName'
-import { nameText } from '../i18n/ui/textInput'
+import { nameText } from '../i18n/ui/textInput.ts'
 
 /** @returns what is wrong with the name and how to correct it, or '' if it is valid */
 export function nameProblem(name: string): string {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { AMOUNT, formatForInput, parseNumber, SHARE, wholeNumber } from './parseNumber'
+import { AMOUNT, formatForInput, parseNumber, SHARE, wholeNumber } from './parseNumber.ts'
 
 const valueOf = (text: string, rule = AMOUNT) => {
   const result = parseNumber(text, rule)

@@ -3,7 +3,7 @@
  * `70%`. Ambiguous input is rejected instead of guessed: `1,000` means one in some countries and a
  * thousand in others.
  */
-import { numberText } from '../i18n/ui/numberInput'
+import { numberText } from '../i18n/ui/numberInput.ts'
 
 /**
  * The values that a field accepts. Values are scaled to integers, so with three decimal places

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { pickedFiles } from './pickedFiles'
+import { pickedFiles } from './pickedFiles.ts'
 
 /**
  * Fakes a file input. As in a browser, its file list is live and empties when the value is cleared.

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { ignoreRepeatedPresses } from './repeatedPresses'
+import { ignoreRepeatedPresses } from './repeatedPresses.ts'
 
 const [undo, redo] = [{}, {}]
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { saveFile } from './saveFile'
+import { saveFile } from './saveFile.ts'
 
 afterEach(() => {
   vi.useRealTimers()

@@ -19,6 +19,6 @@ export function saveFile(fileName: string, content: string | Uint8Array | Blob, 
   link.download = fileName
   link.click()
   if (IN_APP_BROWSER.test(navigator.userAgent))
-    void import('./handover').then(({ offerManualSave }) => offerManualSave(fileName, content, url))
+    void import('./handover.ts').then(({ offerManualSave }) => offerManualSave(fileName, content, url))
   setTimeout(() => URL.revokeObjectURL(url), OBJECT_URL_LIFETIME_MS)
 }

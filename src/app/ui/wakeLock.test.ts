@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { keepScreenOn } from './wakeLock'
+import { keepScreenOn } from './wakeLock.ts'
 
 const settle = () => new Promise(resolve => setTimeout(resolve))
 
@@ -90,7 +90,7 @@ async function plainHttp({ isWebKit }) {
     }
   )
   vi.resetModules()
-  return { ...(await import('./wakeLock')), ...(await import('./awakeVideo')), fire, tracks, video }
+  return { ...(await import('./wakeLock.ts')), ...(await import('./awakeVideo.ts')), fire, tracks, video }
 }
 
 it('plays a muted video without the Wake Lock API, again after an unlock, and promises nothing', async () => {

@@ -1,4 +1,4 @@
-import { playAwakeVideo } from './awakeVideo'
+import { playAwakeVideo } from './awakeVideo.ts'
 
 /** The Wake Lock API is missing on plain http. */
 export const hasWakeLock = (): boolean => 'wakeLock' in navigator

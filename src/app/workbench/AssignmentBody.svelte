@@ -8,7 +8,7 @@
   import CopyButton from '#app/ui/CopyButton.svelte'
   import { saveFile } from '#app/ui/saveFile'
   import CodeText from '../ui/CodeText.svelte'
-  import { fileNameOf, MAX_PACKED_LENGTH } from './sharing'
+  import { fileNameOf, MAX_PACKED_LENGTH } from './sharing.ts'
   import StageList from './StageList.svelte'
   import Workbench from './Workbench.svelte'
 

@@ -6,7 +6,7 @@
   import AssignmentBody from './AssignmentBody.svelte'
   import CodeText from '../ui/CodeText.svelte'
   import OpenFileButton from './OpenFileButton.svelte'
-  import { ASSIGNMENT_ADDRESS, assignmentAddress } from './sharing'
+  import { ASSIGNMENT_ADDRESS, assignmentAddress } from './sharing.ts'
 
   /** Shows the assignment in the address. Without one, it tells a teacher how to write one. */
   let { packed }: { packed: string | null } = $props()

@@ -3,11 +3,11 @@
   import { formatProtocolFile } from '#shared/workbench/protocolFile'
   import { workbenchText as text } from '#app/i18n/lab/workbench'
   import { saveFile } from '#app/ui/saveFile'
-  import { reportRunToFrame } from '../lab/runAddress.svelte'
+  import { reportRunToFrame } from '../lab/runAddress.svelte.ts'
   import ShareButtons from '../lab/ShareButtons.svelte'
   import OpenFileButton from './OpenFileButton.svelte'
-  import type { ProtocolDraft } from './protocolDraft.svelte'
-  import { formatQuery, type Opened } from './sharing'
+  import type { ProtocolDraft } from './protocolDraft.svelte.ts'
+  import { formatQuery, type Opened } from './sharing.ts'
 
   /**
    * Shares, downloads, opens and resets the code. `address` is the screen's hash without a query,

@@ -2,7 +2,7 @@
   import { workbenchText as text } from '#app/i18n/lab/workbench'
   import { useApp } from '#app/session/appContext'
   import { pickedFiles } from '#app/ui/pickedFiles'
-  import { openFile, type Opened } from './sharing'
+  import { openFile, type Opened } from './sharing.ts'
 
   /** Passes a protocol's file to `onopen`, and takes an assignment's to its own screen. */
   let { onopen }: { onopen: (opened: Opened) => void } = $props()

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte'
   import { MediaQuery } from 'svelte/reactivity'
   import { workbenchText as text } from '#app/i18n/lab/workbench'
-  import type { ProtocolRuns } from './protocolRuns.svelte'
+  import type { ProtocolRuns } from './protocolRuns.svelte.ts'
   import RunViewer from './viewer/RunViewer.svelte'
 
   /** The buttons that start and stop a run or a search, its progress, and its outcome. */

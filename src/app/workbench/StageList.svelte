@@ -5,7 +5,7 @@
   import { WorkbenchClient } from '#shared/workbench/workbenchClient'
   import { assignmentText as text } from '#app/i18n/lab/assignment'
   import { workbenchText } from '#app/i18n/lab/workbench'
-  import { spawnWorker } from './spawnWorker'
+  import { spawnWorker } from './spawnWorker.ts'
 
   /** An assignment's stages, and which of them the last attack reached. */
   let { stages, options }: { stages: readonly Stage[]; options: CheckOptions } = $props()

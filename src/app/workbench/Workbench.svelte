@@ -1,5 +1,5 @@
 <script module lang="ts">
-  import type { Outcome } from './protocolRuns.svelte'
+  import type { Outcome } from './protocolRuns.svelte.ts'
 
   /** What the workbench showed when the user left it, and for which draft and task. */
   let left: { key: string; outcome: Outcome | null } | null = null
@@ -15,16 +15,16 @@
   import { useApp } from '#app/session/appContext'
   import DisclosureList from '#app/ui/DisclosureList.svelte'
   import EarlierVersions from '#app/ui/EarlierVersions.svelte'
-  import type { EditorProblem } from '../ui/editor/editorProblem'
+  import type { EditorProblem } from '../ui/editor/editorProblem.ts'
   import CodeEditor from '../ui/editor/CodeEditor.svelte'
   import ApiReference from './ApiReference.svelte'
   import DraftActions from './DraftActions.svelte'
-  import { ProtocolDraft } from './protocolDraft.svelte'
-  import { ProtocolRuns } from './protocolRuns.svelte'
+  import { ProtocolDraft } from './protocolDraft.svelte.ts'
+  import { ProtocolRuns } from './protocolRuns.svelte.ts'
   import ResultPane from './ResultPane.svelte'
   import SearchSettings from './SearchSettings.svelte'
-  import { fileNameOf, openQuery, type Opened } from './sharing'
-  import { spawnWorker } from './spawnWorker'
+  import { fileNameOf, openQuery, type Opened } from './sharing.ts'
+  import { spawnWorker } from './spawnWorker.ts'
 
   /** A protocol's editor beside its result. Recreate the component for another `draftKey`. */
   let {

@@ -5,7 +5,7 @@
   import { referenceText } from '#app/i18n/lab/referenceProtocols'
   import { workbenchText as text } from '#app/i18n/lab/workbench'
   import { useApp } from '#app/session/appContext'
-  import { ASSIGNMENT_ADDRESS } from './sharing'
+  import { ASSIGNMENT_ADDRESS } from './sharing.ts'
   import Workbench from './Workbench.svelte'
 
   /** The workbench with a choice of the user's own protocol, a reference, or one of its planted bugs. */

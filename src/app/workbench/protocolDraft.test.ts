@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Scenario } from '#shared/workbench/workbench'
 import { fakeStorage } from '#app/testing/fakeStorage'
-import { ProtocolDraft } from './protocolDraft.svelte'
+import { ProtocolDraft } from './protocolDraft.svelte.ts'
 
 const SCENARIO: Scenario = { seed: 3, twins: [], faults: [{ kind: 'crash', node: 0, at: 5, until: null }] }
 const earlierOf = ({ earlier }: ProtocolDraft) => earlier.map(({ source }) => source)

@@ -11,7 +11,7 @@ import type {
 } from '#shared/workbench/workbench'
 import type { WorkbenchClient } from '#shared/workbench/workbenchClient'
 import { workbenchText as text } from '#app/i18n/lab/workbench'
-import type { ProtocolDraft } from './protocolDraft.svelte'
+import type { ProtocolDraft } from './protocolDraft.svelte.ts'
 
 export interface Outcome {
   /** The code that it is about. */

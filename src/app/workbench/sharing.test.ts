@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
 import { WORKBENCH_LIMITS, type Scenario } from '#shared/workbench/workbench'
-import { assignmentAddress, formatQuery, openFile, openQuery } from './sharing'
+import { assignmentAddress, formatQuery, openFile, openQuery } from './sharing.ts'
 
 const SOURCE = '// Zoë’s protocol\nexport const nodes = 3\n'
 const SCENARIO: Scenario = { seed: 3, twins: [], faults: [{ kind: 'crash', node: 0, at: 5, until: null }] }

@@ -3,11 +3,11 @@ import type { ClassUpdate } from '#shared/classroom/classroom'
 import { roomOf, summaryOfPast } from '#shared/classroom/pastClass'
 import type { PastClass } from '#shared/classroom/pastClass'
 import type { Hex } from '#shared/hex'
-import type { Roster } from '../roster'
-import { beforeNextLesson, withoutMember } from '../savedClass'
-import type { SavedClass } from '../savedClass'
-import { onlyStudents, withPresentKeys, withPresentNames } from '../termResults'
-import type { ClassRecord, ClassStorage, PastRecord } from './classRecord'
+import type { Roster } from '../roster.ts'
+import { beforeNextLesson, withoutMember } from '../savedClass.ts'
+import type { SavedClass } from '../savedClass.ts'
+import { onlyStudents, withPresentKeys, withPresentNames } from '../termResults.ts'
+import type { ClassRecord, ClassStorage, PastRecord } from './classRecord.ts'
 
 /**
  * A lesson opens on the first request from the teacher's screen or projector view, and closes this long after

@@ -4,10 +4,10 @@ import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { ClassBoard } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
 import type { Signer } from '#core/crypto/ed25519'
-import type { HostNode } from '../roomSnapshot'
-import type { ClassStorage } from './classRecord'
-import type { MATCH_HOSTING } from './matchHosting'
-import type { SimulatedNodes } from './simulatedClass'
+import type { HostNode } from '../roomSnapshot.ts'
+import type { ClassStorage } from './classRecord.ts'
+import type { MATCH_HOSTING } from './matchHosting.ts'
+import type { SimulatedNodes } from './simulatedClass.ts'
 
 /** The operations that a class can perform on the host's node. */
 export interface HostControls {

@@ -5,8 +5,8 @@ import { PastClass } from '#shared/classroom/pastClass'
 import { Finite, parseJson } from '#shared/parse'
 import { memo } from '#core/memo'
 import type { Result } from '#core/result'
-import { SavedClass } from '../savedClass'
-import type { SavedClassMatch } from '../savedClassMatch'
+import { SavedClass } from '../savedClass.ts'
+import type { SavedClassMatch } from '../savedClassMatch.ts'
 
 /** The versions that are written. CONTRIBUTING lists the earlier ones. */
 const CLASS_VERSION = 3

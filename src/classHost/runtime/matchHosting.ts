@@ -6,9 +6,9 @@ import { memo } from '#core/memo'
 import type { MatchMessage } from '#shared/classroom/classMatch'
 import type { NameOf } from '#shared/classroom/typedNames'
 import type { Result } from '#core/result'
-import { ClassMatch } from '../classMatch'
-import { MatchRequests } from '../matchRequests'
-import type { MatchSender } from '../matchRequests'
+import { ClassMatch } from '../classMatch.ts'
+import { MatchRequests } from '../matchRequests.ts'
+import type { MatchSender } from '../matchRequests.ts'
 
 const requestsOf = memo((match: ClassMatch) => new MatchRequests(match))
 

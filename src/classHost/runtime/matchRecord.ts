@@ -2,9 +2,9 @@
 import * as v from 'valibot'
 import { Finite, parseJson } from '#shared/parse'
 import type { Result } from '#core/result'
-import { SavedClassMatch } from '../savedClassMatch'
-import { MATCH_VERSION } from './classRecord'
-import type { ClassRecord } from './classRecord'
+import { SavedClassMatch } from '../savedClassMatch.ts'
+import { MATCH_VERSION } from './classRecord.ts'
+import type { ClassRecord } from './classRecord.ts'
 
 /** `startedAt` names the class, in case a crash has left the match of an earlier one. */
 const MatchRecord = v.object({

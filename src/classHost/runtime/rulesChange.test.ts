@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { familyViews } from '#node/views/nodeViews'
-import { rulesChangeIntent } from './rulesChange'
+import { rulesChangeIntent } from './rulesChange.ts'
 
 const statusOf = (family, mode, rules) => ({
   family,

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { ClassState } from '../classState'
-import { MAX_STUDENTS } from '../roster'
-import { MAX_SIMULATED_STUDENTS, SimulatedClass } from './simulatedClass'
+import { ClassState } from '../classState.ts'
+import { MAX_STUDENTS } from '../roster.ts'
+import { MAX_SIMULATED_STUDENTS, SimulatedClass } from './simulatedClass.ts'
 
 const key = n => n.toString(16).padStart(64, '0')
 const [SERVER, ADA] = [key(0), key(1)]

@@ -9,8 +9,8 @@ import type { Hex } from '#shared/hex'
 import type { SimulationView } from '#shared/classroom/simulatedStudents'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
-import type { ClassState } from '../classState'
-import { MAX_STUDENTS } from '../roster'
+import type { ClassState } from '../classState.ts'
+import { MAX_STUDENTS } from '../roster.ts'
 
 /**
  * The maximum number of simulated students. It is enough for a teacher who rehearses a class of

@@ -12,10 +12,10 @@ import { checkDisplayName } from '#core/text/displayName'
 import { verifyZip215 } from '#core/crypto/ed25519'
 import { fromHex } from '#core/encoding/bytes'
 import type { ClassArrival } from '#shared/classroom/group'
-import type { ClassState } from '../classState'
-import { MAX_GROUP, MAX_STUDENTS } from '../roster'
-import type { Refusal, Roster } from '../roster'
-import { errorReply, malformed } from './classMessages'
+import type { ClassState } from '../classState.ts'
+import { MAX_GROUP, MAX_STUDENTS } from '../roster.ts'
+import type { Refusal, Roster } from '../roster.ts'
+import { errorReply, malformed } from './classMessages.ts'
 
 /**
  * How long a student's signed sign-in message (greeting) stays valid. The message includes the

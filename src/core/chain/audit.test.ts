@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { toHex } from '../encoding/bytes'
-import { AgentRecord, State } from '../schema'
-import { changesBetween } from '../state/stateDiff'
-import type { Change } from '../state/stateDiff'
-import { compose, signerAt } from '../testing/network'
-import { Room } from '../testing/room'
-import { auditBlock } from './audit'
+import { toHex } from '../encoding/bytes.ts'
+import { AgentRecord, State } from '../schema.ts'
+import { changesBetween } from '../state/stateDiff.ts'
+import type { Change } from '../state/stateDiff.ts'
+import { compose, signerAt } from '../testing/network.ts'
+import { Room } from '../testing/room.ts'
+import { auditBlock } from './audit.ts'
 
 const find = (changes: readonly Change[], ...path: (string | number)[]) =>
   changes.find(change => change.path.join() === path.join())

@@ -2,13 +2,13 @@
  * Computes a block's audit trail, the state changes made by each step of its execution. The trail
  * is never stored, because it can be derived from the block and its parent state.
  */
-import type { Transaction } from '../schema'
-import { beginBlock } from '../state/blockStart'
-import { changesBetween } from '../state/stateDiff'
-import type { Change } from '../state/stateDiff'
-import { applyTransaction } from '../transactions/dispatcher'
-import type { WorldState } from '../state/worldState'
-import type { ChainRules } from './execute'
+import type { Transaction } from '../schema.ts'
+import { beginBlock } from '../state/blockStart.ts'
+import { changesBetween } from '../state/stateDiff.ts'
+import type { Change } from '../state/stateDiff.ts'
+import { applyTransaction } from '../transactions/dispatcher.ts'
+import type { WorldState } from '../state/worldState.ts'
+import type { ChainRules } from './execute.ts'
 
 export interface AuditStep {
   /**

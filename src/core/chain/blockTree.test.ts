@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest'
-import { toHex, u32le } from '../encoding/bytes'
-import { encode } from '../encoding/codec'
-import { taggedHash } from '../crypto/hash'
+import { toHex, u32le } from '../encoding/bytes.ts'
+import { encode } from '../encoding/codec.ts'
+import { taggedHash } from '../crypto/hash.ts'
 import {
   RETAINED_FINAL_BLOCKS,
   MAX_BLOCK_TRANSACTIONS,
   MAX_PROPOSALS_PER_PROPOSER,
   MAX_PROPOSALS_PER_HEIGHT,
   MAX_EQUIVOCATING_BLOCKS
-} from '../limits'
-import { TransactionList } from '../schema'
-import type { Header } from '../schema'
-import { blockHash, proposalBytes } from '../crypto/signing'
-import { addBlock, compose, createNetwork, makeBlock, TEST_TIME } from '../testing/network'
-import type { TestNetwork } from '../testing/network'
-import { alwaysWanted } from './blockTree'
-import type { BlockEntry, Wanted } from './blockTree'
-import { gridFloor, gridTimestamp } from '../families/grid'
-import { checkHeader } from './execute'
+} from '../limits.ts'
+import { TransactionList } from '../schema.ts'
+import type { Header } from '../schema.ts'
+import { blockHash, proposalBytes } from '../crypto/signing.ts'
+import { addBlock, compose, createNetwork, makeBlock, TEST_TIME } from '../testing/network.ts'
+import type { TestNetwork } from '../testing/network.ts'
+import { alwaysWanted } from './blockTree.ts'
+import type { BlockEntry, Wanted } from './blockTree.ts'
+import { gridFloor, gridTimestamp } from '../families/grid.ts'
+import { checkHeader } from './execute.ts'
 
 /**
  * Adds and executes a branch of `length` blocks on `parent`. Use different ranks to create

@@ -3,20 +3,20 @@
  * each block once, on demand, on top of its parent's state, and holds the result. It does not track
  * votes.
  */
-import { equalBytes, fromHex, cachedHex } from '../encoding/bytes'
+import { equalBytes, fromHex, cachedHex } from '../encoding/bytes.ts'
 import {
   RETAINED_FINAL_BLOCKS,
   MAX_PROPOSALS_PER_PROPOSER,
   MAX_PROPOSALS_PER_HEIGHT,
   MAX_EQUIVOCATING_BLOCKS
-} from '../limits'
-import { assert, fail } from '../result'
-import type { Failure, Result } from '../result'
-import type { Header, Transaction } from '../schema'
-import type { WorldState } from '../state/worldState'
-import { executeBlock } from './execute'
-import type { ChainRules } from './execute'
-import { StateCache } from './stateCache'
+} from '../limits.ts'
+import { assert, fail } from '../result.ts'
+import type { Failure, Result } from '../result.ts'
+import type { Header, Transaction } from '../schema.ts'
+import type { WorldState } from '../state/worldState.ts'
+import { executeBlock } from './execute.ts'
+import type { ChainRules } from './execute.ts'
+import { StateCache } from './stateCache.ts'
 
 export interface BlockEntry {
   readonly hash: string

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { bodyRoot } from './bodyRoot'
-import { MAX_BLOCK_TRANSACTIONS } from '../limits'
-import { TransactionList } from '../schema'
+import { bodyRoot } from './bodyRoot.ts'
+import { MAX_BLOCK_TRANSACTIONS } from '../limits.ts'
+import { TransactionList } from '../schema.ts'
 
 const bytes = (length: number) => fc.uint8Array({ minLength: length, maxLength: length })
 const transaction = fc.record({

@@ -5,9 +5,9 @@
  * runs four at a time with SIMD.
  */
 import { hashInto } from '@chainsafe/as-sha256'
-import { MAX_BLOCK_TRANSACTIONS, MAX_PAYLOAD_BYTES } from '../limits'
-import { TransactionList, UnsignedTransaction } from '../schema'
-import type { Transaction } from '../schema'
+import { MAX_BLOCK_TRANSACTIONS, MAX_PAYLOAD_BYTES } from '../limits.ts'
+import { TransactionList, UnsignedTransaction } from '../schema.ts'
+import type { Transaction } from '../schema.ts'
 
 /** The size of one SSZ Merkle leaf (a chunk), and the size of a pair of leaves. */
 const CHUNK_BYTES = 32

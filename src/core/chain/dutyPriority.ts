@@ -2,19 +2,26 @@
  * Decides which transactions go into a block first when not all pending ones fit. This is a
  * proposer policy; block validity does not depend on it.
  */
-import { cachedHex, fromHex } from '../encoding/bytes'
-import { agentsWithWeight, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../consensus/validatorSet'
-import { MAX_BLOCK_POSTS, MAX_VALIDATORS } from '../limits'
-import { AGENT_ACTIVE, AGENT_INVITED } from '../schema'
-import type { AgentRecord, Genesis, Transaction } from '../schema'
-import { AgentOrdering, agentsWithKeys } from '../state/agentOrdering'
-import type { PlacedAgent } from '../state/agentOrdering'
-import { spaceOf } from '../state/provedSpace'
-import { seatingOf } from '../state/seating'
-import { TX_EVIDENCE, TX_HEARTBEAT, TX_LEAVE, TX_POST, TX_SHARES, TX_VOTE_EVIDENCE } from '../transactions/dispatcher'
-import type { WorldState } from '../state/worldState'
-import { bodyBytesOf, CHAIN_LIMITS } from './execute'
-import type { BodyLimits } from './execute'
+import { cachedHex, fromHex } from '../encoding/bytes.ts'
+import { agentsWithWeight, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../consensus/validatorSet.ts'
+import { MAX_BLOCK_POSTS, MAX_VALIDATORS } from '../limits.ts'
+import { AGENT_ACTIVE, AGENT_INVITED } from '../schema.ts'
+import type { AgentRecord, Genesis, Transaction } from '../schema.ts'
+import { AgentOrdering, agentsWithKeys } from '../state/agentOrdering.ts'
+import type { PlacedAgent } from '../state/agentOrdering.ts'
+import { spaceOf } from '../state/provedSpace.ts'
+import { seatingOf } from '../state/seating.ts'
+import {
+  TX_EVIDENCE,
+  TX_HEARTBEAT,
+  TX_LEAVE,
+  TX_POST,
+  TX_SHARES,
+  TX_VOTE_EVIDENCE
+} from '../transactions/dispatcher.ts'
+import type { WorldState } from '../state/worldState.ts'
+import { bodyBytesOf, CHAIN_LIMITS } from './execute.ts'
+import type { BodyLimits } from './execute.ts'
 
 /**
  * The transaction kinds that count as duties. A duty is a free transaction that keeps the validator

@@ -1,12 +1,12 @@
 import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
-import { encode } from '../encoding/codec'
-import { BLOCK_HEADROOM_BYTES, MAX_BLOCK_BYTES } from '../limits'
-import { Transaction, TransactionList } from '../schema'
-import { compose, createNetwork } from '../testing/network'
-import { applyTransaction, checkTransaction } from '../transactions/dispatcher'
-import { buildBlock, CHAIN_LIMITS } from './execute'
-import type { BodyLimits } from './execute'
+import { encode } from '../encoding/codec.ts'
+import { BLOCK_HEADROOM_BYTES, MAX_BLOCK_BYTES } from '../limits.ts'
+import { Transaction, TransactionList } from '../schema.ts'
+import { compose, createNetwork } from '../testing/network.ts'
+import { applyTransaction, checkTransaction } from '../transactions/dispatcher.ts'
+import { buildBlock, CHAIN_LIMITS } from './execute.ts'
+import type { BodyLimits } from './execute.ts'
 
 const network = createNetwork(5, { membership: 0 })
 const { tree, rules, networkId, signers } = network

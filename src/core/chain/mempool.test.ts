@@ -1,11 +1,11 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { equalBytes, toHex, u32le } from '../encoding/bytes'
-import { taggedHash } from '../crypto/hash'
-import { MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS } from '../limits'
-import { Transaction } from '../schema'
-import { transactionId } from '../crypto/signing'
-import { Mempool, MIN_MEMPOOL_TRANSACTIONS } from './mempool'
+import { equalBytes, toHex, u32le } from '../encoding/bytes.ts'
+import { taggedHash } from '../crypto/hash.ts'
+import { MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS } from '../limits.ts'
+import { Transaction } from '../schema.ts'
+import { transactionId } from '../crypto/signing.ts'
+import { Mempool, MIN_MEMPOOL_TRANSACTIONS } from './mempool.ts'
 
 const sender = (number: number) => taggedHash('sender', u32le(number))
 const make = (from: number, nonce: number, fee = 0n, payloadBytes = 40): Transaction => ({

@@ -3,16 +3,16 @@
  * are totally ordered (by descending fee per byte, then by id), so nodes with the same transactions
  * build the same list.
  */
-import { cachedHex, equalBytes } from '../encoding/bytes'
-import { IndexedHeap } from '../indexedHeap'
-import { MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS } from '../limits'
-import { isLoneRegistration, registrationBefore } from '../oldRules/loneRegistration'
-import { fail } from '../result'
-import type { Failure } from '../result'
-import { Transaction } from '../schema'
-import { transactionId } from '../crypto/signing'
-import { memo } from '../memo'
-import type { Features } from '../state/version'
+import { cachedHex, equalBytes } from '../encoding/bytes.ts'
+import { IndexedHeap } from '../indexedHeap.ts'
+import { MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS } from '../limits.ts'
+import { isLoneRegistration, registrationBefore } from '../oldRules/loneRegistration.ts'
+import { fail } from '../result.ts'
+import type { Failure } from '../result.ts'
+import { Transaction } from '../schema.ts'
+import { transactionId } from '../crypto/signing.ts'
+import { memo } from '../memo.ts'
+import type { Features } from '../state/version.ts'
 
 interface MempoolEntry {
   readonly id: string

@@ -2,12 +2,12 @@
  * Recognises a room that needs a later release: its rules have a higher version, or it ranks its
  * proposers with a family or mode that this release lacks.
  */
-import { FAMILIES } from '../families/registry'
-import { fail } from '../result'
-import type { Failure } from '../result'
-import type { ChainConfig } from '../schema'
-import { RULES_VERSION } from '../state/version'
-import type { WorldState } from '../state/worldState'
+import { FAMILIES } from '../families/registry.ts'
+import { fail } from '../result.ts'
+import type { Failure } from '../result.ts'
+import type { ChainConfig } from '../schema.ts'
+import { RULES_VERSION } from '../state/version.ts'
+import type { WorldState } from '../state/worldState.ts'
 
 /** A higher version is taken for damage. Almost any two random bytes would otherwise pass for one. */
 const MAX_PLAUSIBLE_RULES = 255

@@ -1,10 +1,10 @@
 /** Enters a block's reactions in the table of endorsements (R22). */
-import type { Transaction } from '../schema'
-import { writeEndorsements } from '../state/endorsements'
-import type { Verdict } from '../state/endorsements'
-import { memeAt, memePosition, REACTION_DISLIKE, REACTION_LIKE, REACTION_LOVE, reactionsAt } from '../state/memes'
-import type { StateEdit } from '../state/worldState'
-import { payloadOf, TX_REACT } from '../transactions/dispatcher'
+import type { Transaction } from '../schema.ts'
+import { writeEndorsements } from '../state/endorsements.ts'
+import type { Verdict } from '../state/endorsements.ts'
+import { memeAt, memePosition, REACTION_DISLIKE, REACTION_LIKE, REACTION_LOVE, reactionsAt } from '../state/memes.ts'
+import type { StateEdit } from '../state/worldState.ts'
+import { payloadOf, TX_REACT } from '../transactions/dispatcher.ts'
 
 function verdictOf(edit: StateEdit, transaction: Transaction, height: number): Verdict[] {
   const { meme, reaction } = payloadOf(transaction, 'react')!

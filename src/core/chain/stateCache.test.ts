@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { toHex } from '../encoding/bytes'
-import { RETAINED_FINAL_BLOCKS } from '../limits'
-import { addBlock, createNetwork, makeBlock } from '../testing/network'
-import type { BlockEntry } from './blockTree'
-import { HOT_STATES, StateCache } from './stateCache'
-import type { WorldState } from '../state/worldState'
+import { toHex } from '../encoding/bytes.ts'
+import { RETAINED_FINAL_BLOCKS } from '../limits.ts'
+import { addBlock, createNetwork, makeBlock } from '../testing/network.ts'
+import type { BlockEntry } from './blockTree.ts'
+import { HOT_STATES, StateCache } from './stateCache.ts'
+import type { WorldState } from '../state/worldState.ts'
 
 describe('StateCache', () => {
   it('finds each fork’s state by its state root, even after the block tree has pruned the fork’s block', () => {

@@ -4,8 +4,8 @@
  * same height. States share unchanged data, so a cached state needs extra memory only for its
  * block's changes.
  */
-import { toHex } from '../encoding/bytes'
-import type { WorldState } from '../state/worldState'
+import { toHex } from '../encoding/bytes.ts'
+import type { WorldState } from '../state/worldState.ts'
 
 /**
  * The maximum number of cached states. It covers a few minutes of history, including forks, which

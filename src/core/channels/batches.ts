@@ -1,12 +1,12 @@
 /** Collects a block's messages by channel, and chains the batches into the digest that the state stores. */
-import { taggedHash } from '../crypto/hash'
-import { cachedHex } from '../encoding/bytes'
-import { decodeTrusted, encode } from '../encoding/codec'
-import { memo } from '../memo'
-import type { Header, Transaction } from '../schema'
-import type { StateReader } from '../state/worldState'
-import { TX_POST } from '../transactions/dispatcher'
-import { Batch, channelId, PostPayload } from './schema'
+import { taggedHash } from '../crypto/hash.ts'
+import { cachedHex } from '../encoding/bytes.ts'
+import { decodeTrusted, encode } from '../encoding/codec.ts'
+import { memo } from '../memo.ts'
+import type { Header, Transaction } from '../schema.ts'
+import type { StateReader } from '../state/worldState.ts'
+import { TX_POST } from '../transactions/dispatcher.ts'
+import { Batch, channelId, PostPayload } from './schema.ts'
 
 /** The digest of a channel without messages. */
 export const EMPTY_DIGEST = new Uint8Array(32)

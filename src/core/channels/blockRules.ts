@@ -1,11 +1,11 @@
 /** The rules for the messages of a whole block (R21): how many it may hold, and how it commits to them. */
-import { cachedHex, fromHex } from '../encoding/bytes'
-import { MAX_BLOCK_POSTS, MAX_BLOCK_POSTS_PER_SENDER } from '../limits'
-import type { Header, Transaction } from '../schema'
-import { findChannel, minuteOf, writeChannel } from '../state/channels'
-import type { StateEdit } from '../state/worldState'
-import { TX_POST } from '../transactions/dispatcher'
-import { batchesOf, nextDigest } from './batches'
+import { cachedHex, fromHex } from '../encoding/bytes.ts'
+import { MAX_BLOCK_POSTS, MAX_BLOCK_POSTS_PER_SENDER } from '../limits.ts'
+import type { Header, Transaction } from '../schema.ts'
+import { findChannel, minuteOf, writeChannel } from '../state/channels.ts'
+import type { StateEdit } from '../state/worldState.ts'
+import { TX_POST } from '../transactions/dispatcher.ts'
+import { batchesOf, nextDigest } from './batches.ts'
 
 /** Counts a block's messages. One over the limit is not invalid, but must wait for a later block. */
 export class PostQuota {

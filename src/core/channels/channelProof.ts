@@ -5,20 +5,20 @@
  * exists is proved by its entry's Merkle branch. Absence is proved by all custom records, which the reader searches.
  * SSZ has no optional field here, so each of the two kinds of proof is a list with one item or none.
  */
-import { equalBytes, u32le } from '../encoding/bytes'
-import { encode } from '../encoding/codec'
-import { branchOf, depthOf, pairHash, resolvePath, rootOfBranch } from '../proofs/merkleBranch'
-import { proveValue } from '../proofs/prove'
-import { formatPath } from '../proofs/subject'
-import { openClaim } from '../proofs/verifyProof'
-import { fail, ok } from '../result'
-import type { Result } from '../result'
-import { State } from '../schema'
-import { CHANNEL_RECORD_NUMBERS, decodeHeads, findChannel, HEADS_PER_RECORD } from '../state/channels'
-import { recordPosition } from '../state/customRecords'
-import type { WorldState } from '../state/worldState'
-import { ChannelHead } from './schema'
-import type { ChannelProof } from './schema'
+import { equalBytes, u32le } from '../encoding/bytes.ts'
+import { encode } from '../encoding/codec.ts'
+import { branchOf, depthOf, pairHash, resolvePath, rootOfBranch } from '../proofs/merkleBranch.ts'
+import { proveValue } from '../proofs/prove.ts'
+import { formatPath } from '../proofs/subject.ts'
+import { openClaim } from '../proofs/verifyProof.ts'
+import { fail, ok } from '../result.ts'
+import type { Result } from '../result.ts'
+import { State } from '../schema.ts'
+import { CHANNEL_RECORD_NUMBERS, decodeHeads, findChannel, HEADS_PER_RECORD } from '../state/channels.ts'
+import { recordPosition } from '../state/customRecords.ts'
+import type { WorldState } from '../state/worldState.ts'
+import { ChannelHead } from './schema.ts'
+import type { ChannelProof } from './schema.ts'
 
 const RECORDS_PATH = ['social', 'custom']
 /** In an entry's branch, the record's number comes after the other entries and the length of the data. */

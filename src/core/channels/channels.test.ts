@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { executeBlock } from '../chain/execute'
-import { transactionRoot } from '../crypto/signing'
-import { verifyZip215 } from '../crypto/ed25519'
-import { toHex, utf8 } from '../encoding/bytes'
-import { encode } from '../encoding/codec'
+import { executeBlock } from '../chain/execute.ts'
+import { transactionRoot } from '../crypto/signing.ts'
+import { verifyZip215 } from '../crypto/ed25519.ts'
+import { toHex, utf8 } from '../encoding/bytes.ts'
+import { encode } from '../encoding/codec.ts'
 import {
   CHANNEL_IDLE_MS,
   MAX_BLOCK_POSTS,
@@ -12,18 +12,18 @@ import {
   MAX_CHANNELS,
   MAX_CHANNELS_PER_AGENT,
   MAX_POST_BYTES
-} from '../limits'
-import { branchOf } from '../proofs/merkleBranch'
-import { State, TransferPayload } from '../schema'
-import { channelHeads, findChannel, writeChannel } from '../state/channels'
-import { writeCustomRecord } from '../state/customRecords'
-import { checkWitness, makeWitness } from '../state/witness'
-import { makeBlock } from '../testing/network'
-import { Room } from '../testing/room'
-import { checkTransaction, TX_POST, TX_TRANSFER } from '../transactions/dispatcher'
-import { batchesOf, EMPTY_DIGEST, nextDigest } from './batches'
-import { openChannelProof, proveChannel } from './channelProof'
-import { ChannelHead, channelId, PostPayload } from './schema'
+} from '../limits.ts'
+import { branchOf } from '../proofs/merkleBranch.ts'
+import { State, TransferPayload } from '../schema.ts'
+import { channelHeads, findChannel, writeChannel } from '../state/channels.ts'
+import { writeCustomRecord } from '../state/customRecords.ts'
+import { checkWitness, makeWitness } from '../state/witness.ts'
+import { makeBlock } from '../testing/network.ts'
+import { Room } from '../testing/room.ts'
+import { checkTransaction, TX_POST, TX_TRANSFER } from '../transactions/dispatcher.ts'
+import { batchesOf, EMPTY_DIGEST, nextDigest } from './batches.ts'
+import { openChannelProof, proveChannel } from './channelProof.ts'
+import { ChannelHead, channelId, PostPayload } from './schema.ts'
 
 const idOf = (name: string) => channelId(utf8(name))
 const headOf = (room: Room, name: string) => findChannel(room.state, idOf(name))?.head

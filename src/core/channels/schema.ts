@@ -1,11 +1,11 @@
 /** The encodings of channels: the transaction, the state's entry, the log and the messages that fetch it. */
-import { taggedHash } from '../crypto/hash'
-import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz'
-import type { ValueOf } from '../encoding/ssz'
-import { MAX_BLOCK_POSTS, MAX_CHANNEL_NAME_BYTES, MAX_NAME_BYTES, MAX_POST_BYTES } from '../limits'
-import { MAX_BRANCH_DEPTH } from '../proofs/merkleBranch'
-import { Claim } from '../proofs/proofSchema'
-import { Bytes32, Header, Transaction } from '../schema'
+import { taggedHash } from '../crypto/hash.ts'
+import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz.ts'
+import type { ValueOf } from '../encoding/ssz.ts'
+import { MAX_BLOCK_POSTS, MAX_CHANNEL_NAME_BYTES, MAX_NAME_BYTES, MAX_POST_BYTES } from '../limits.ts'
+import { MAX_BRANCH_DEPTH } from '../proofs/merkleBranch.ts'
+import { Claim } from '../proofs/proofSchema.ts'
+import { Bytes32, Header, Transaction } from '../schema.ts'
 
 /** The length of a channel's id. It is long enough that nobody can find a second name for a given channel. */
 const CHANNEL_ID_BYTES = 16

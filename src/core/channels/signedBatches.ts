@@ -2,13 +2,13 @@
  * Puts the senders' signatures beside a batch, and turns the two back into transactions. The digest
  * does not cover the signatures, so they can be added without changing the rules.
  */
-import { decodeTrusted, encode } from '../encoding/codec'
-import { fail, ok } from '../result'
-import type { Result } from '../result'
-import type { Transaction } from '../schema'
-import { TX_POST } from '../transactions/dispatcher'
-import { PostPayload } from './schema'
-import type { Batch, SignedBatch } from './schema'
+import { decodeTrusted, encode } from '../encoding/codec.ts'
+import { fail, ok } from '../result.ts'
+import type { Result } from '../result.ts'
+import type { Transaction } from '../schema.ts'
+import { TX_POST } from '../transactions/dispatcher.ts'
+import { PostPayload } from './schema.ts'
+import type { Batch, SignedBatch } from './schema.ts'
 
 /** @param transactions those of the block from which the batch was collected */
 export function withSignatures(batch: Batch, transactions: readonly Transaction[]): SignedBatch {

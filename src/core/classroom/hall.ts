@@ -2,7 +2,7 @@
  * What the host and the screens must agree on in a hall: a class that is too large to list, or in
  * which only a committee votes (R20).
  */
-import { weightOf } from './readiness'
+import { weightOf } from './readiness.ts'
 
 /** The most students that each student's page downloads, and that the teacher can find without a search. */
 export const MAX_LISTED_STUDENTS = 40

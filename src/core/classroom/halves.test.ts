@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { weighHalves } from './halves'
+import { weighHalves } from './halves.ts'
 
 it.each([
   [4, 4, 'left', [5, 4]],

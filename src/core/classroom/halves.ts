@@ -1,6 +1,6 @@
 /** The rules by which the teacher's screen and the host both add a student or the server to a half of a split. */
-import { weightOf } from './readiness'
-import type { Electorate } from './readiness'
+import { weightOf } from './readiness.ts'
+import type { Electorate } from './readiness.ts'
 
 export type Side = 'left' | 'right'
 export const SIDES: readonly [Side, Side] = ['left', 'right']

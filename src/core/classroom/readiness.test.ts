@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readinessOf, weightOf } from './readiness'
+import { readinessOf, weightOf } from './readiness.ts'
 
 const FAULTS = ['split', 'out', 'third', 'slow', 'lie']
 /** Builds a class of voting students and others, in which the server has one vote. */

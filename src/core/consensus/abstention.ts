@@ -3,14 +3,14 @@
  * wire and in the database. A validator that abstains from height h finalises no block at or above
  * h and notarises none above h, until the abstention expires.
  */
-import { concat, u32le } from '../encoding/bytes'
-import type { Genesis } from '../schema'
-import { decodeAbstention, encodeAbstention } from './abstentionRow'
-import type { AbstentionRange } from './abstentionRow'
-import { lastVoteHeight } from './validatorSet'
-import type { VoteRow } from './voteGuard'
+import { concat, u32le } from '../encoding/bytes.ts'
+import type { Genesis } from '../schema.ts'
+import { decodeAbstention, encodeAbstention } from './abstentionRow.ts'
+import type { AbstentionRange } from './abstentionRow.ts'
+import { lastVoteHeight } from './validatorSet.ts'
+import type { VoteRow } from './voteGuard.ts'
 
-export type { AbstentionRange } from './abstentionRow'
+export type { AbstentionRange } from './abstentionRow.ts'
 
 /**
  * A validator that leaves the room commits to stop voting (abstains) with this value as `until`. No

@@ -3,12 +3,12 @@
  * final without its signature, so nobody else can undo a final block. This file has the rules that
  * every node checks. anchorLock.ts has the one that only the anchor itself can keep.
  */
-import { cachedHex } from '../encoding/bytes'
-import { fail } from '../result'
-import type { Failure } from '../result'
-import { VOTE_FINALISE } from '../schema'
-import type { Certificate, Genesis, Header, ValidatorEntry } from '../schema'
-import type { Members } from './certificates'
+import { cachedHex } from '../encoding/bytes.ts'
+import { fail } from '../result.ts'
+import type { Failure } from '../result.ts'
+import { VOTE_FINALISE } from '../schema.ts'
+import type { Certificate, Genesis, Header, ValidatorEntry } from '../schema.ts'
+import type { Members } from './certificates.ts'
 
 /** Returns the anchor's public key in hex, or null if the room has none. */
 export const anchorOf = ({ anchored, authority }: Pick<Genesis, 'anchored' | 'authority'>): string | null =>

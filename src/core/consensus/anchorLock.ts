@@ -6,10 +6,10 @@
  * *locked* on the block, and ignores every branch without it. Those keys can also notarise a block
  * that is dated years ahead, so the anchor ignores a block until its own clock has reached it (R10).
  */
-import type { BlockEntry, BlockTree } from '../chain/blockTree'
-import { isQuorum } from '../state/worldState'
-import type { ValidatorSet } from '../state/worldState'
-import type { RoundRecord } from './roundRecord'
+import type { BlockEntry, BlockTree } from '../chain/blockTree.ts'
+import { isQuorum } from '../state/worldState.ts'
+import type { ValidatorSet } from '../state/worldState.ts'
+import type { RoundRecord } from './roundRecord.ts'
 
 export class AnchorLock {
   /** The highest block whose finalisation the anchor has committed to. All lower ones are its ancestors. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { Random } from '#sim/engine/random'
-import { toHex } from '../encoding/bytes'
-import { validatorSet } from '../state/worldState'
-import { Ballot } from './ballot'
+import { toHex } from '../encoding/bytes.ts'
+import { validatorSet } from '../state/worldState.ts'
+import { Ballot } from './ballot.ts'
 
 it('a Ballot finds each stored vote by its voter, even if the voter is not in the Ballot’s initial validator set (R4, R12)', () => {
   for (let seed = 1; seed <= 100; seed++) {

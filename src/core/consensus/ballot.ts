@@ -2,12 +2,12 @@
  * Collects the votes of one kind for one block. Every node counts every vote in the room, so votes
  * are held in arrays indexed by voter, which is cheaper than a map per block.
  */
-import { cachedHex } from '../encoding/bytes'
-import { memo } from '../memo'
-import { assert } from '../result'
-import type { Vote } from '../schema'
-import type { ValidatorSet } from '../state/worldState'
-import { byVoter } from './certificates'
+import { cachedHex } from '../encoding/bytes.ts'
+import { memo } from '../memo.ts'
+import { assert } from '../result.ts'
+import type { Vote } from '../schema.ts'
+import type { ValidatorSet } from '../state/worldState.ts'
+import { byVoter } from './certificates.ts'
 
 /**
  * Assigns an index to each member of a validator set, in ascending order of public key.

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest'
-import { compareBytes, toHex } from '../encoding/bytes'
-import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema'
-import { isQuorum, quorumWeight, validatorSet } from '../state/worldState'
-import { certificateFor, createNetwork, signerAt, voteFor } from '../testing/network'
-import { verifyZip215 } from '../crypto/ed25519'
+import { compareBytes, toHex } from '../encoding/bytes.ts'
+import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema.ts'
+import { isQuorum, quorumWeight, validatorSet } from '../state/worldState.ts'
+import { certificateFor, createNetwork, signerAt, voteFor } from '../testing/network.ts'
+import { verifyZip215 } from '../crypto/ed25519.ts'
 import {
   certificateChecks,
   certificateWeight,
   checkCertificate,
   inspectCertificate,
   makeCertificate
-} from './certificates'
-import { MAX_HASHES_PER_VOTER, RoundRecord } from './roundRecord'
+} from './certificates.ts'
+import { MAX_HASHES_PER_VOTER, RoundRecord } from './roundRecord.ts'
 
 const network = createNetwork(1)
 const signers = Array.from({ length: 10 }, (_, i) => signerAt(i))

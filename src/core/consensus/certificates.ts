@@ -1,14 +1,14 @@
 /** Builds certificates and checks them against the validator set of their own height (R4, R9). */
-import { compareBytes, cachedHex } from '../encoding/bytes'
-import type { SignatureCheck } from '../crypto/ed25519'
-import { memo } from '../memo'
-import { fail } from '../result'
-import type { Failure } from '../result'
-import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema'
-import type { Certificate, Vote } from '../schema'
-import { voteBytes } from '../crypto/signing'
-import { isQuorum } from '../state/worldState'
-import type { ValidatorSet } from '../state/worldState'
+import { compareBytes, cachedHex } from '../encoding/bytes.ts'
+import type { SignatureCheck } from '../crypto/ed25519.ts'
+import { memo } from '../memo.ts'
+import { fail } from '../result.ts'
+import type { Failure } from '../result.ts'
+import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema.ts'
+import type { Certificate, Vote } from '../schema.ts'
+import { voteBytes } from '../crypto/signing.ts'
+import { isQuorum } from '../state/worldState.ts'
+import type { ValidatorSet } from '../state/worldState.ts'
 
 /**
  * Performs the checks that need no validator set. The vote kind must be valid, and the signers must

@@ -2,22 +2,22 @@
  * R20: in a room with more members than seats, only a committee votes. This file decides who is a
  * member and holds the elections. seats.ts fills the seats, from the queue in seatQueue.ts.
  */
-import { cachedHex, equalBytes } from '../encoding/bytes'
-import { MAX_VALIDATORS } from '../limits'
-import { SeatsOfRules8 } from '../oldRules/seatsOfRules8'
-import { AGENT_ACTIVE, AGENT_LEFT } from '../schema'
-import type { AgentRecord, Genesis, ValidatorEntry } from '../schema'
-import { expectedAgents, isListed } from '../state/attendance'
-import { spaceOf } from '../state/provedSpace'
-import { calledKeys, guestsOf, seatingOf } from '../state/seating'
-import type { Seating } from '../state/seatingSchema'
-import type { StateReader, WorldState } from '../state/worldState'
-import { hasLightMark } from '../transactions/lightMark'
-import { anchorOf, withAnchorSeat } from './anchor'
-import { keyOf, Seats } from './seats'
-import type { Electorate } from './seats'
-import { answerBlocks, awayLifetime, readyBlocks, rotationPeriod, waitingLifetime } from './seatTiming'
-import { agentsWithWeight, MEMBERSHIP_OPEN, MEMBERSHIP_STAKE, selectCommittee } from './validatorSet'
+import { cachedHex, equalBytes } from '../encoding/bytes.ts'
+import { MAX_VALIDATORS } from '../limits.ts'
+import { SeatsOfRules8 } from '../oldRules/seatsOfRules8.ts'
+import { AGENT_ACTIVE, AGENT_LEFT } from '../schema.ts'
+import type { AgentRecord, Genesis, ValidatorEntry } from '../schema.ts'
+import { expectedAgents, isListed } from '../state/attendance.ts'
+import { spaceOf } from '../state/provedSpace.ts'
+import { calledKeys, guestsOf, seatingOf } from '../state/seating.ts'
+import type { Seating } from '../state/seatingSchema.ts'
+import type { StateReader, WorldState } from '../state/worldState.ts'
+import { hasLightMark } from '../transactions/lightMark.ts'
+import { anchorOf, withAnchorSeat } from './anchor.ts'
+import { keyOf, Seats } from './seats.ts'
+import type { Electorate } from './seats.ts'
+import { answerBlocks, awayLifetime, readyBlocks, rotationPeriod, waitingLifetime } from './seatTiming.ts'
+import { agentsWithWeight, MEMBERSHIP_OPEN, MEMBERSHIP_STAKE, selectCommittee } from './validatorSet.ts'
 
 /**
  * Returns a predicate for whether an agent on the attendance list is a member at `height`. In a

@@ -2,17 +2,17 @@
  * Predicts when each member of a crowded room gets or gives up a seat (R20). It is for display only.
  * A prediction assumes that everyone stays; departures bring turns forward.
  */
-import { cachedHex } from '../encoding/bytes'
-import type { Genesis } from '../schema'
-import { STANDBY_MEMBERS } from '../limits'
-import { callsOf, seatingOf } from '../state/seating'
-import type { Seating } from '../state/seatingSchema'
-import { featuresOf } from '../state/version'
-import type { WorldState } from '../state/worldState'
-import { weighMembers } from './committee'
-import { restOfLap } from './seatQueue'
-import { answerBlocks, rotationPeriod } from './seatTiming'
-import { lastVoteHeight } from './validatorSet'
+import { cachedHex } from '../encoding/bytes.ts'
+import type { Genesis } from '../schema.ts'
+import { STANDBY_MEMBERS } from '../limits.ts'
+import { callsOf, seatingOf } from '../state/seating.ts'
+import type { Seating } from '../state/seatingSchema.ts'
+import { featuresOf } from '../state/version.ts'
+import type { WorldState } from '../state/worldState.ts'
+import { weighMembers } from './committee.ts'
+import { restOfLap } from './seatQueue.ts'
+import { answerBlocks, rotationPeriod } from './seatTiming.ts'
+import { lastVoteHeight } from './validatorSet.ts'
 
 /**
  * - `voting`: it votes at the next height, and `height` is the last at which it will. That is null if

@@ -1,12 +1,12 @@
 /** @module-tag slow */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { cachedHex, toHex } from '../encoding/bytes'
-import { nameToBytes } from '../names'
-import { seatingOf } from '../state/seating'
-import { Hall } from '../testing/hall'
-import { signerAt } from '../testing/network'
-import { MEMBERSHIP_INVITED, MEMBERSHIP_OPEN, MEMBERSHIP_STAKE } from './validatorSet'
+import { cachedHex, toHex } from '../encoding/bytes.ts'
+import { nameToBytes } from '../names.ts'
+import { seatingOf } from '../state/seating.ts'
+import { Hall } from '../testing/hall.ts'
+import { signerAt } from '../testing/network.ts'
+import { MEMBERSHIP_INVITED, MEMBERSHIP_OPEN, MEMBERSHIP_STAKE } from './validatorSet.ts'
 
 /**
  * After a deliberate protocol change, regenerate these files with `UPDATE_VECTORS=1 npx vitest run

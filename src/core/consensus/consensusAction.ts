@@ -1,10 +1,10 @@
 /** The actions that the consensus rules emit. The node performs them and feeds the results back. */
-import type { BlockEntry } from '../chain/blockTree'
-import type { Turn } from '../families/family'
-import type { Certificate, Transaction, Vote } from '../schema'
-import type { ValidatorSet } from '../state/worldState'
-import type { AbstentionRange } from './abstention'
-import type { VoteRow } from './voteGuard'
+import type { BlockEntry } from '../chain/blockTree.ts'
+import type { Turn } from '../families/family.ts'
+import type { Certificate, Transaction, Vote } from '../schema.ts'
+import type { ValidatorSet } from '../state/worldState.ts'
+import type { AbstentionRange } from './abstention.ts'
+import type { VoteRow } from './voteGuard.ts'
 
 /** For `store`, the node must persist the vote record before it signs and sends the vote (R6). */
 export type ConsensusAction =

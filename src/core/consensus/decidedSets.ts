@@ -3,9 +3,9 @@
  * each set a few epochs before it takes effect, so a validator never votes in an epoch whose set
  * could still change.
  */
-import { RETAINED_EPOCHS } from '../limits'
-import type { ValidatorSet } from '../state/worldState'
-import { epochOf } from './validatorSet'
+import { RETAINED_EPOCHS } from '../limits.ts'
+import type { ValidatorSet } from '../state/worldState.ts'
+import { epochOf } from './validatorSet.ts'
 
 export class DecidedSets {
   readonly #byEpoch = new Map<number, ValidatorSet>()

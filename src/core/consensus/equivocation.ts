@@ -2,9 +2,9 @@
  * Detects equivocation, which is two blocks by one proposer on the same parent (R3). The pair is
  * evidence against the proposer and disqualifies it for the round.
  */
-import { equalBytes, toHex } from '../encoding/bytes'
-import type { BlockEntry, BlockTree } from '../chain/blockTree'
-import type { RoundRecord } from './roundRecord'
+import { equalBytes, toHex } from '../encoding/bytes.ts'
+import type { BlockEntry, BlockTree } from '../chain/blockTree.ts'
+import type { RoundRecord } from './roundRecord.ts'
 
 export function isEquivocation(a: BlockEntry, b: BlockEntry): boolean {
   return a !== b && equalBytes(a.header.proposer, b.header.proposer) && a.parent === b.parent && a.hash !== b.hash

@@ -5,13 +5,13 @@
  */
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { fromHex, toHex } from '../encoding/bytes'
-import type { FallbackCertificate, FallbackStatus } from '../schema'
-import { validatorSet } from '../state/worldState'
-import { Fallback } from './fallback'
-import type { FallbackStep } from './fallback'
-import { stepFromRow, stepToRow } from './fallbackMessages'
-import { admitVote } from './voteGuard'
+import { fromHex, toHex } from '../encoding/bytes.ts'
+import type { FallbackCertificate, FallbackStatus } from '../schema.ts'
+import { validatorSet } from '../state/worldState.ts'
+import { Fallback } from './fallback.ts'
+import type { FallbackStep } from './fallback.ts'
+import { stepFromRow, stepToRow } from './fallbackMessages.ts'
+import { admitVote } from './voteGuard.ts'
 
 const SLOT_MS = 1000
 const BLOCKS = ['aa', 'bb', 'cc'].map(byte => byte.repeat(32))

@@ -13,11 +13,11 @@
  * Each validator repeats its whole status instead of sending single votes, so lost messages need no
  * requests, and a node holds one entry per validator however many views pass.
  */
-import { cachedHex, fromHex } from '../encoding/bytes'
-import { assert } from '../result'
-import type { FallbackCertificate, FallbackStatus } from '../schema'
-import { isQuorum } from '../state/worldState'
-import type { ValidatorSet } from '../state/worldState'
+import { cachedHex, fromHex } from '../encoding/bytes.ts'
+import { assert } from '../result.ts'
+import type { FallbackCertificate, FallbackStatus } from '../schema.ts'
+import { isQuorum } from '../state/worldState.ts'
+import type { ValidatorSet } from '../state/worldState.ts'
 
 /** A validator's prepare or commit for a block in a view. */
 export interface FallbackStep {

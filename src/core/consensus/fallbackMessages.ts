@@ -1,13 +1,13 @@
 /** The stored and the signed forms of a validator's steps in the fallback (R18). */
-import type { SignatureCheck, Signer } from '../crypto/ed25519'
-import { fallbackPrepareBytes, fallbackStatusBytes } from '../crypto/signing'
-import { fromHex } from '../encoding/bytes'
-import { ok } from '../result'
-import type { Result } from '../result'
-import type { FallbackStatus } from '../schema'
-import { checkSignerOrder } from './certificates'
-import type { Fallback, FallbackStep } from './fallback'
-import type { VoteRow } from './voteGuard'
+import type { SignatureCheck, Signer } from '../crypto/ed25519.ts'
+import { fallbackPrepareBytes, fallbackStatusBytes } from '../crypto/signing.ts'
+import { fromHex } from '../encoding/bytes.ts'
+import { ok } from '../result.ts'
+import type { Result } from '../result.ts'
+import type { FallbackStatus } from '../schema.ts'
+import { checkSignerOrder } from './certificates.ts'
+import type { Fallback, FallbackStep } from './fallback.ts'
+import type { VoteRow } from './voteGuard.ts'
 
 /** The number of hex digits in a vote record's `parent` field. */
 const FIELD_DIGITS = 64

@@ -4,8 +4,8 @@
  * finds the tip of the provisional (tentative) chain. The consensus rounds, not this file,
  * determine which blocks are notarised.
  */
-import type { BlockEntry, BlockTree } from '../chain/blockTree'
-import type { Family } from '../families/family'
+import type { BlockEntry, BlockTree } from '../chain/blockTree.ts'
+import type { Family } from '../families/family.ts'
 
 /** Returns whether this node's clock has reached the given time. */
 export type IsTimeReached = (time: number) => boolean

@@ -5,10 +5,10 @@
  * `leakAfter` heights, votes are counted against the validator set in the chain's own state. That
  * set no longer includes the members that were inactive on the chain.
  */
-import { fromHex } from '../encoding/bytes'
-import type { BlockEntry, BlockTree } from '../chain/blockTree'
-import { AGENT_LEFT } from '../schema'
-import type { ValidatorSet, WorldState } from '../state/worldState'
+import { fromHex } from '../encoding/bytes.ts'
+import type { BlockEntry, BlockTree } from '../chain/blockTree.ts'
+import { AGENT_LEFT } from '../schema.ts'
+import type { ValidatorSet, WorldState } from '../state/worldState.ts'
 
 /**
  * The number of provisional (tentative) blocks that must be built on a block before an inactivity

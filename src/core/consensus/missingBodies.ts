@@ -2,10 +2,10 @@
  * Determines which block bodies a node must fetch, either because the block is certified or because
  * the node needs the body to vote.
  */
-import { toHex } from '../encoding/bytes'
-import type { BlockEntry, BlockTree } from '../chain/blockTree'
-import { memo } from '../memo'
-import type { RoundRecord } from './roundRecord'
+import { toHex } from '../encoding/bytes.ts'
+import type { BlockEntry, BlockTree } from '../chain/blockTree.ts'
+import { memo } from '../memo.ts'
+import type { RoundRecord } from './roundRecord.ts'
 
 /**
  * @param records The records of the unfinalised rounds.

@@ -3,12 +3,12 @@
  * rules below 8 have light nodes in their validator sets in that way. A full node can have the same
  * record, so it withholds its vote too, and the authority can rely on the chain alone.
  */
-import type { BlockEntry, BlockTree } from '../chain/blockTree'
-import { AGENT_LEFT } from '../schema'
-import type { AgentRecord, Genesis } from '../schema'
-import { hasLightMark } from '../transactions/lightMark'
-import { recoveryModeOf } from './recoveryMode'
-import { lastVoteHeight, MEMBERSHIP_OPEN } from './validatorSet'
+import type { BlockEntry, BlockTree } from '../chain/blockTree.ts'
+import { AGENT_LEFT } from '../schema.ts'
+import type { AgentRecord, Genesis } from '../schema.ts'
+import { hasLightMark } from '../transactions/lightMark.ts'
+import { recoveryModeOf } from './recoveryMode.ts'
+import { lastVoteHeight, MEMBERSHIP_OPEN } from './validatorSet.ts'
 
 /**
  * Whether an agent has left before its first set began, without having acted as a proposer, or has

@@ -4,10 +4,10 @@
  * set for the next height. A later block carries the checkpoint as a transaction. Until that block
  * is final, the state still names the old validator sets, so nodes track the new set here.
  */
-import type { BlockEntry } from '../chain/blockTree'
-import type { ValidatorEntry } from '../schema'
-import { validatorSet } from '../state/worldState'
-import type { ValidatorSet } from '../state/worldState'
+import type { BlockEntry } from '../chain/blockTree.ts'
+import type { ValidatorEntry } from '../schema.ts'
+import { validatorSet } from '../state/worldState.ts'
+import type { ValidatorSet } from '../state/worldState.ts'
 
 export interface RecoveryCheckpoint {
   readonly validators: readonly ValidatorEntry[]

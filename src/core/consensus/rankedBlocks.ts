@@ -2,7 +2,7 @@
  * Maintains a sorted list of a round's blocks, best first. Only blocks with a notarised parent are
  * listed. The list is updated incrementally, because it is queried for every incoming block.
  */
-import type { BlockEntry } from '../chain/blockTree'
+import type { BlockEntry } from '../chain/blockTree.ts'
 
 type Order = (a: BlockEntry, b: BlockEntry) => number
 

@@ -32,39 +32,39 @@
  * R11 follows from the other rules. The node implements R7 (fetching from peers) and R14
  * (recovery).
  */
-import { cachedHex, equalBytes } from '../encoding/bytes'
-import type { BlockEntry, BlockTree } from '../chain/blockTree'
-import { HEIGHT_WINDOW, RETAINED_FINAL_BLOCKS, MAX_TENTATIVE_HEIGHTS } from '../limits'
-import type { Family, RoundClock, Turn } from '../families/family'
-import { assert } from '../result'
-import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema'
-import type { Certificate, Header, Transaction, ValidatorEntry } from '../schema'
-import type { Features } from '../state/version'
-import type { ValidatorSet } from '../state/worldState'
-import { FIRST_STANDBY_RANK } from './anchor'
-import type { AnchorLock } from './anchorLock'
-import type { ConsensusAction } from './consensusAction'
-import { stepToRow } from './fallbackMessages'
-import { childrenOf, countsFrom, familyAt } from './forkChoice'
-import { KnownRounds } from './knownRounds'
-import { missingBodies } from './missingBodies'
-import { isSimultaneous, LEADING_RANKS, reserveWaitSlots, TENTATIVE_AFTER_SLOTS } from './reserveProposers'
-import { fadedTaste, grownSlot, repeatDelay } from './roundBackoff'
-import { forbidsVoteAt } from './abstention'
-import type { AbstentionRange } from './abstention'
-import type { RoundRecord } from './roundRecord'
+import { cachedHex, equalBytes } from '../encoding/bytes.ts'
+import type { BlockEntry, BlockTree } from '../chain/blockTree.ts'
+import { HEIGHT_WINDOW, RETAINED_FINAL_BLOCKS, MAX_TENTATIVE_HEIGHTS } from '../limits.ts'
+import type { Family, RoundClock, Turn } from '../families/family.ts'
+import { assert } from '../result.ts'
+import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema.ts'
+import type { Certificate, Header, Transaction, ValidatorEntry } from '../schema.ts'
+import type { Features } from '../state/version.ts'
+import type { ValidatorSet } from '../state/worldState.ts'
+import { FIRST_STANDBY_RANK } from './anchor.ts'
+import type { AnchorLock } from './anchorLock.ts'
+import type { ConsensusAction } from './consensusAction.ts'
+import { stepToRow } from './fallbackMessages.ts'
+import { childrenOf, countsFrom, familyAt } from './forkChoice.ts'
+import { KnownRounds } from './knownRounds.ts'
+import { missingBodies } from './missingBodies.ts'
+import { isSimultaneous, LEADING_RANKS, reserveWaitSlots, TENTATIVE_AFTER_SLOTS } from './reserveProposers.ts'
+import { fadedTaste, grownSlot, repeatDelay } from './roundBackoff.ts'
+import { forbidsVoteAt } from './abstention.ts'
+import type { AbstentionRange } from './abstention.ts'
+import type { RoundRecord } from './roundRecord.ts'
 import {
   disqualify,
   disqualifyEquivocators,
   hasVotedForEquivocation,
   isDisqualified,
   isEquivocation
-} from './equivocation'
-import { epochOf } from './validatorSet'
-import type { VoteRow } from './voteGuard'
+} from './equivocation.ts'
+import { epochOf } from './validatorSet.ts'
+import type { VoteRow } from './voteGuard.ts'
 
-export type { ConsensusAction } from './consensusAction'
-export { TENTATIVE_AFTER_SLOTS } from './reserveProposers'
+export type { ConsensusAction } from './consensusAction.ts'
+export { TENTATIVE_AFTER_SLOTS } from './reserveProposers.ts'
 
 /**
  * A proposer delays its block if a better-ranked one already exists, as happens after a partition

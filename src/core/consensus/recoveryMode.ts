@@ -1,8 +1,8 @@
 /** Defines when the room's authority may replace a validator set (R14). */
-import { isZeroKey } from '../chain/genesis'
-import type { Genesis } from '../schema'
-import { featuresOf } from '../state/version'
-import { anchorOf } from './anchor'
+import { isZeroKey } from '../chain/genesis.ts'
+import type { Genesis } from '../schema.ts'
+import { featuresOf } from '../state/version.ts'
+import { anchorOf } from './anchor.ts'
 
 /**
  * - `none`: never by itself.

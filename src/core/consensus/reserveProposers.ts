@@ -3,7 +3,7 @@
  * other proposers stay in reserve until the round shows that they are needed. This affects liveness
  * only: an early block is as valid as a punctual one.
  */
-import type { Family } from '../families/family'
+import type { Family } from '../families/family.ts'
 
 /**
  * The number of best-ranked proposers that start a round in which all could propose at once. With

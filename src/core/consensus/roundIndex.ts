@@ -1,6 +1,6 @@
 /** Holds a node's round records, indexed by height. */
-import { RETAINED_FINAL_BLOCKS } from '../limits'
-import { RoundRecord } from './roundRecord'
+import { RETAINED_FINAL_BLOCKS } from '../limits.ts'
+import { RoundRecord } from './roundRecord.ts'
 
 export class RoundIndex {
   /**

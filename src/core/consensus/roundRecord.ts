@@ -2,19 +2,19 @@
  * Records the votes, the certificates and this node's own signatures at one height. The rules that
  * use this data are in rankedRounds.ts.
  */
-import { equalBytes, cachedHex, toHex } from '../encoding/bytes'
-import { MAX_PROPOSALS_PER_HEIGHT } from '../limits'
-import { assert } from '../result'
-import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema'
-import type { BlockTree } from '../chain/blockTree'
-import type { Turn } from '../families/family'
-import type { Certificate, Vote } from '../schema'
-import { isQuorum } from '../state/worldState'
-import type { ValidatorSet } from '../state/worldState'
-import { Ballot } from './ballot'
-import { certificateOf } from './certificates'
-import type { Fallback } from './fallback'
-import { RankedBlocks } from './rankedBlocks'
+import { equalBytes, cachedHex, toHex } from '../encoding/bytes.ts'
+import { MAX_PROPOSALS_PER_HEIGHT } from '../limits.ts'
+import { assert } from '../result.ts'
+import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema.ts'
+import type { BlockTree } from '../chain/blockTree.ts'
+import type { Turn } from '../families/family.ts'
+import type { Certificate, Vote } from '../schema.ts'
+import { isQuorum } from '../state/worldState.ts'
+import type { ValidatorSet } from '../state/worldState.ts'
+import { Ballot } from './ballot.ts'
+import { certificateOf } from './certificates.ts'
+import type { Fallback } from './fallback.ts'
+import { RankedBlocks } from './rankedBlocks.ts'
 
 /**
  * The maximum number of block hashes that one voter may vote for at a height. Beyond it, the

@@ -5,13 +5,13 @@
  * nobody is called twice in one lap. A key that is newer than the lap's seed could have been chosen
  * to suit it, so such a member waits for the next lap.
  */
-import { taggedHash } from '../crypto/hash'
-import { compareBytes, concat, u32le } from '../encoding/bytes'
-import { SETTLING_BLOCKS } from '../limits'
-import type { AgentRecord, Genesis } from '../schema'
-import type { Lap } from '../state/seatingSchema'
-import { featuresOf } from '../state/version'
-import { MEMBERSHIP_OPEN } from './validatorSet'
+import { taggedHash } from '../crypto/hash.ts'
+import { compareBytes, concat, u32le } from '../encoding/bytes.ts'
+import { SETTLING_BLOCKS } from '../limits.ts'
+import type { AgentRecord, Genesis } from '../schema.ts'
+import type { Lap } from '../state/seatingSchema.ts'
+import { featuresOf } from '../state/version.ts'
+import { MEMBERSHIP_OPEN } from './validatorSet.ts'
 
 const [SHUFFLED, LATE] = [Uint8Array.of(0), Uint8Array.of(1)]
 

@@ -1,7 +1,7 @@
 /** The durations of R20, in blocks. A room with a committee never upgrades, so its genesis decides them. */
-import { AWAY_LIFETIMES, ROTATION_BLOCKS, WAITING_LIFETIMES } from '../limits'
-import type { Genesis } from '../schema'
-import { featuresOf } from '../state/version'
+import { AWAY_LIFETIMES, ROTATION_BLOCKS, WAITING_LIFETIMES } from '../limits.ts'
+import type { Genesis } from '../schema.ts'
+import { featuresOf } from '../state/version.ts'
 
 /** Returns the number of blocks between two changes of a seat, which is a whole number of epochs. */
 export const rotationPeriod = ({ epochLength }: Pick<Genesis, 'epochLength'>): number =>

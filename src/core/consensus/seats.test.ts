@@ -1,16 +1,16 @@
 /** Tests the queue for seats of rules 9 (R20). Where rules 8 differ, they are the control. */
 import { describe, expect, it } from 'vitest'
-import { verifyZip215 } from '../crypto/ed25519'
-import { cachedHex } from '../encoding/bytes'
-import { nameToBytes } from '../names'
-import { expectedAgents } from '../state/attendance'
-import { seatingOf } from '../state/seating'
-import { checkWitness, makeWitness } from '../state/witness'
-import { RULES_VERSION } from '../state/version'
-import { Hall } from '../testing/hall'
-import { signerAt } from '../testing/network'
-import { awakeFrom, committeeTurns } from './committeeTurns'
-import { MEMBERSHIP_STAKE } from './validatorSet'
+import { verifyZip215 } from '../crypto/ed25519.ts'
+import { cachedHex } from '../encoding/bytes.ts'
+import { nameToBytes } from '../names.ts'
+import { expectedAgents } from '../state/attendance.ts'
+import { seatingOf } from '../state/seating.ts'
+import { checkWitness, makeWitness } from '../state/witness.ts'
+import { RULES_VERSION } from '../state/version.ts'
+import { Hall } from '../testing/hall.ts'
+import { signerAt } from '../testing/network.ts'
+import { awakeFrom, committeeTurns } from './committeeTurns.ts'
+import { MEMBERSHIP_STAKE } from './validatorSet.ts'
 
 const range = (from: number, to: number) => Array.from({ length: to - from }, (_, i) => from + i)
 const turnsOf = hall => committeeTurns(hall.state, hall.network.genesis)

@@ -9,17 +9,17 @@
  * Where weights differ, a seat never goes to a lighter member, so the heaviest members end up
  * seated and only equals take turns. Otherwise many small deposits could outvote a large one.
  */
-import { cachedHex, equalBytes } from '../encoding/bytes'
-import { MAX_HELD_CALLS, MAX_STANDBY, STANDBY_MEMBERS } from '../limits'
-import type { AgentRecord, Genesis, ValidatorEntry } from '../schema'
-import { spaceOf } from '../state/provedSpace'
-import { callsOf, seatingOf } from '../state/seating'
-import type { Call, Lap } from '../state/seatingSchema'
-import { isAlive } from '../state/worldState'
-import type { StateReader } from '../state/worldState'
-import { newLap, restOfLap } from './seatQueue'
-import { answerBlocks, awayLifetime, readyBlocks } from './seatTiming'
-import { agentsWithWeight, MEMBERSHIP_OPEN, MEMBERSHIP_STAKE } from './validatorSet'
+import { cachedHex, equalBytes } from '../encoding/bytes.ts'
+import { MAX_HELD_CALLS, MAX_STANDBY, STANDBY_MEMBERS } from '../limits.ts'
+import type { AgentRecord, Genesis, ValidatorEntry } from '../schema.ts'
+import { spaceOf } from '../state/provedSpace.ts'
+import { callsOf, seatingOf } from '../state/seating.ts'
+import type { Call, Lap } from '../state/seatingSchema.ts'
+import { isAlive } from '../state/worldState.ts'
+import type { StateReader } from '../state/worldState.ts'
+import { newLap, restOfLap } from './seatQueue.ts'
+import { answerBlocks, awayLifetime, readyBlocks } from './seatTiming.ts'
+import { agentsWithWeight, MEMBERSHIP_OPEN, MEMBERSHIP_STAKE } from './validatorSet.ts'
 
 export const keyOf = ({ publicKey }: { publicKey: Uint8Array }): string => cachedHex(publicKey)
 

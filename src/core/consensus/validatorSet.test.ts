@@ -1,13 +1,13 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { toHex } from '../encoding/bytes'
-import { MAX_VALIDATORS } from '../limits'
-import { LEAVES_PER_WEIGHT } from '../oldRules/registeredSpace'
-import { AGENT_LEFT, AGENT_PENALISED } from '../schema'
-import type { AgentRecord, Plot } from '../schema'
-import { TIERS } from '../state/stake'
-import { isAlive } from '../state/worldState'
-import { addBlock, compose, createNetwork, makeBlock, signerAt } from '../testing/network'
+import { toHex } from '../encoding/bytes.ts'
+import { MAX_VALIDATORS } from '../limits.ts'
+import { LEAVES_PER_WEIGHT } from '../oldRules/registeredSpace.ts'
+import { AGENT_LEFT, AGENT_PENALISED } from '../schema.ts'
+import type { AgentRecord, Plot } from '../schema.ts'
+import { TIERS } from '../state/stake.ts'
+import { isAlive } from '../state/worldState.ts'
+import { addBlock, compose, createNetwork, makeBlock, signerAt } from '../testing/network.ts'
 import {
   selectCommittee,
   epochOf,
@@ -17,8 +17,8 @@ import {
   MEMBERSHIP_SPACE,
   MEMBERSHIP_STAKE,
   STAKE_MATURITY_BLOCKS
-} from './validatorSet'
-import { agentRecord } from '../testing/agents'
+} from './validatorSet.ts'
+import { agentRecord } from '../testing/agents.ts'
 
 const agent = (number: number, change: Partial<AgentRecord> = {}): AgentRecord =>
   agentRecord(new Uint8Array(32).fill(number), change)

@@ -5,11 +5,11 @@
  * The longest-registered live member therefore validates alone until `minCommittee` members are
  * present, and from then on all of them vote, until they outnumber the seats (committee.ts).
  */
-import { compareBytes, equalBytes, toHex } from '../encoding/bytes'
-import { MAX_VALIDATORS } from '../limits'
-import { weighByRegisteredSpace } from '../oldRules/registeredSpace'
-import type { AgentRecord, Genesis, Plot, ValidatorEntry } from '../schema'
-import { votingPower } from '../state/stake'
+import { compareBytes, equalBytes, toHex } from '../encoding/bytes.ts'
+import { MAX_VALIDATORS } from '../limits.ts'
+import { weighByRegisteredSpace } from '../oldRules/registeredSpace.ts'
+import type { AgentRecord, Genesis, Plot, ValidatorEntry } from '../schema.ts'
+import { votingPower } from '../state/stake.ts'
 
 /** Every registered agent has weight 1. */
 export const MEMBERSHIP_OPEN = 1

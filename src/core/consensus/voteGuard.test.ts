@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { encodeAbstention } from './abstentionRow'
-import { admitVote } from './voteGuard'
-import type { VoteRow } from './voteGuard'
+import { encodeAbstention } from './abstentionRow.ts'
+import { admitVote } from './voteGuard.ts'
+import type { VoteRow } from './voteGuard.ts'
 
 const row = (kind: VoteRow['kind'], hash: string, height = 5, parent = 'P'): VoteRow => ({ kind, height, hash, parent })
 const codeOf = (rows: VoteRow[], next: VoteRow, watermark = 0) => {

@@ -7,7 +7,7 @@
  * all bound by the stored records.
  */
 
-import { decodeAbstention } from './abstentionRow'
+import { decodeAbstention } from './abstentionRow.ts'
 
 /**
  * A vote record, persisted before the message is signed. The limits depend on its kind:

@@ -2,8 +2,8 @@
  * Packs signature checks into one buffer for another thread. Transferring a single buffer has a
  * constant cost, unlike sending five hundred small arrays.
  */
-import type { SignatureCheck } from './ed25519'
-import { KEY_BYTES, SIGNATURE_BYTES } from './ed25519'
+import type { SignatureCheck } from './ed25519.ts'
+import { KEY_BYTES, SIGNATURE_BYTES } from './ed25519.ts'
 
 /**
  * The number of bytes that one packed signature check takes, excluding its message. They hold the

@@ -3,8 +3,8 @@
  * the server. The thread starts on first use. A thread that fails is never used again; its pending
  * batches are rejected, and the callers verify them locally.
  */
-import { packChecks, unpackVerdicts } from './checkBatch'
-import type { BatchVerifier } from './verifier'
+import { packChecks, unpackVerdicts } from './checkBatch.ts'
+import type { BatchVerifier } from './verifier.ts'
 
 /**
  * The maximum number of signature batches that may wait for the thread. Each block is one batch.

@@ -2,7 +2,7 @@ import { Point } from '@noble/ed25519'
 import { createHash, createPublicKey, verify } from 'node:crypto'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { concat, fromHex, toHex, utf8 } from '../encoding/bytes'
+import { concat, fromHex, toHex, utf8 } from '../encoding/bytes.ts'
 import {
   createSigner,
   isAcceptableKey,
@@ -12,8 +12,8 @@ import {
   sign,
   SIGNATURE_BYTES,
   verifyZip215
-} from './ed25519'
-import { freshNoise } from './secretKey'
+} from './ed25519.ts'
+import { freshNoise } from './secretKey.ts'
 
 const hex = (text: string) => fromHex(text) as Uint8Array
 

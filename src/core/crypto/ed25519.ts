@@ -34,14 +34,14 @@
  * the same for all keys.
  */
 import { verify as nobleVerify } from '@noble/ed25519'
-import { equalBytes } from '../encoding/bytes'
-import { curve } from './curve'
-import { GROUP_ORDER, hashToScalar, bigIntToBytes } from './scalars'
-import { hedgedSigner, publicKeyOf, sign } from './secretKey'
-import { ECVRF } from './vrfScheme'
-import type { VrfScheme } from './vrfScheme'
+import { equalBytes } from '../encoding/bytes.ts'
+import { curve } from './curve.ts'
+import { GROUP_ORDER, hashToScalar, bigIntToBytes } from './scalars.ts'
+import { hedgedSigner, publicKeyOf, sign } from './secretKey.ts'
+import { ECVRF } from './vrfScheme.ts'
+import type { VrfScheme } from './vrfScheme.ts'
 
-export { publicKeyOf, sign } from './secretKey'
+export { publicKeyOf, sign } from './secretKey.ts'
 
 /** Length of a public key and of a secret key, in bytes (RFC 8032 §5.1.5). */
 export const KEY_BYTES = 32

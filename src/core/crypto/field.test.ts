@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { add, copy, invert, multiply, pack, reserve, sqrtRatio, square, subtract, unpack, ZERO } from './field'
-import { bigIntToBytes, bytesToBigInt } from './scalars'
+import { add, copy, invert, multiply, pack, reserve, sqrtRatio, square, subtract, unpack, ZERO } from './field.ts'
+import { bigIntToBytes, bytesToBigInt } from './scalars.ts'
 
 const P = 2n ** 255n - 19n
 const mod = n => ((n % P) + P) % P

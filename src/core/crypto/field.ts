@@ -3,11 +3,11 @@
  * WebAssembly memory of fieldCode.ts. Callers allocate each element once with `reserve` and reuse
  * it. An output may be the same element as an input.
  */
-import { assert } from '../result'
-import { instantiate } from './wasm/instance'
-import type { WasmExports } from './wasm/instance'
-import { ELEMENT_BYTES, fieldCode, LIMBS, widthOf } from './fieldCode'
-import type { FieldFunctions } from './fieldCode'
+import { assert } from '../result.ts'
+import { instantiate } from './wasm/instance.ts'
+import type { WasmExports } from './wasm/instance.ts'
+import { ELEMENT_BYTES, fieldCode, LIMBS, widthOf } from './fieldCode.ts'
+import type { FieldFunctions } from './fieldCode.ts'
 
 /**
  * The size of the WebAssembly memory, in 64 KiB pages. It fits the precomputed tables for the base

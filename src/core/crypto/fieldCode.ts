@@ -7,8 +7,8 @@
  * j multiplication results and the other of k. Each limb of their product is then below 124.5 · 2⁵²
  * · j·k before carrying, which fits in a signed 64-bit integer as long as j·k ≤ 16.
  */
-import { ADD, assemble, constant, get, I64, set } from './wasm/assembler'
-import type { Code, FunctionCode } from './wasm/assembler'
+import { ADD, assemble, constant, get, I64, set } from './wasm/assembler.ts'
+import type { Code, FunctionCode } from './wasm/assembler.ts'
 
 /** The number of limbs in a field element, and the size of a field element in bytes. */
 export const LIMBS = 10

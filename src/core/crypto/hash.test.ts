@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
-import { concat, toHex, utf8 } from '../encoding/bytes'
-import { HASH_BYTES, sha256, taggedHash } from './hash'
+import { concat, toHex, utf8 } from '../encoding/bytes.ts'
+import { HASH_BYTES, sha256, taggedHash } from './hash.ts'
 
 const nodeSha256 = (bytes: Uint8Array) => Uint8Array.from(createHash('sha256').update(bytes).digest())
 
@@ -62,7 +62,7 @@ describe('taggedHash', () => {
     expect(() => taggedHash('x'.repeat(256))).toThrow(RangeError)
     // Load a separate copy of the module, because this test fills its tag table.
     vi.resetModules()
-    const full = await import('./hash')
+    const full = await import('./hash.ts')
     vi.resetModules()
     expect(() => {
       for (let i = 0; i < 1_000; i++) full.taggedHash(`data ${i}`)

@@ -3,7 +3,7 @@
  * so a hash computed for one purpose can never be presented as a hash for another.
  */
 import { digest } from '@chainsafe/as-sha256'
-import { concat, utf8 } from '../encoding/bytes'
+import { concat, utf8 } from '../encoding/bytes.ts'
 
 /** Length of a SHA-256 digest, in bytes. */
 export const HASH_BYTES = 32

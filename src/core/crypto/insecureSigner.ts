@@ -4,16 +4,16 @@
  * own and its timing reveals the key. An import rule keeps real nodes from reaching this file.
  */
 import { sha512 } from '@noble/hashes/sha2.js'
-import { concat } from '../encoding/bytes'
-import { curve } from './curve'
-import { createSigner } from './ed25519'
-import type { FastSign, Signer } from './ed25519'
-import { HAS_WASM_FIELD } from './field'
-import { decodeBasePoint, decodePoint, encodePoint, MultiplesTable, newPoint, POINT_BYTES } from './points'
-import { GROUP_ORDER, hashToScalar, bigIntToBytes, bytesToBigInt } from './scalars'
-import { ECVRF } from './vrfScheme'
-import type { VrfScheme } from './vrfScheme'
-import { challengeOf, hashToCurve } from './vrfSuite'
+import { concat } from '../encoding/bytes.ts'
+import { curve } from './curve.ts'
+import { createSigner } from './ed25519.ts'
+import type { FastSign, Signer } from './ed25519.ts'
+import { HAS_WASM_FIELD } from './field.ts'
+import { decodeBasePoint, decodePoint, encodePoint, MultiplesTable, newPoint, POINT_BYTES } from './points.ts'
+import { GROUP_ORDER, hashToScalar, bigIntToBytes, bytesToBigInt } from './scalars.ts'
+import { ECVRF } from './vrfScheme.ts'
+import type { VrfScheme } from './vrfScheme.ts'
+import { challengeOf, hashToCurve } from './vrfSuite.ts'
 
 const point = newPoint()
 const baseTable = new MultiplesTable(16, 8)

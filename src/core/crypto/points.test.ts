@@ -1,8 +1,8 @@
 import { Point } from '@noble/ed25519'
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { add, BASE, encode, encodings, L, multiply, SMALL_ORDER, toLittleEndian } from '../testing/edwards'
-import { clearCofactor, decodePoint, encodePoint, MultiplesTable, newPoint } from './points'
+import { add, BASE, encode, encodings, L, multiply, SMALL_ORDER, toLittleEndian } from '../testing/edwards.ts'
+import { clearCofactor, decodePoint, encodePoint, MultiplesTable, newPoint } from './points.ts'
 
 const [p, out] = [newPoint(), newPoint()]
 

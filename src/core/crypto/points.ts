@@ -4,7 +4,7 @@
  * §5.1.4 are valid for all points, including those of small order. An *addend* is a point
  * precomputed for addition as Y + X, Y − X, 2Z, 2dT.
  */
-import { equalBytes } from '../encoding/bytes'
+import { equalBytes } from '../encoding/bytes.ts'
 import {
   add,
   copy,
@@ -22,8 +22,8 @@ import {
   subtract,
   unpack,
   ZERO
-} from './field'
-import { ELEMENT_BYTES, POINT_MEMORY_BYTES } from './fieldCode'
+} from './field.ts'
+import { ELEMENT_BYTES, POINT_MEMORY_BYTES } from './fieldCode.ts'
 
 /** Length of an encoded point and of an encoded scalar, in bytes. */
 export const POINT_BYTES = 32

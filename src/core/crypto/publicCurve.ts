@@ -1,6 +1,6 @@
 /** The curve operations that verification needs, and their implementation by `@noble/ed25519`. */
 import { Point } from '@noble/ed25519'
-import { bytesToBigInt } from './scalars'
+import { bytesToBigInt } from './scalars.ts'
 
 /**
  * Variable-time operations, for public data only. Points are encoded as in RFC 8032 §5.1.2, and

@@ -6,9 +6,9 @@
  */
 import { gcm } from '@noble/ciphers/aes.js'
 import { scrypt } from '@noble/hashes/scrypt.js'
-import { concat, utf8 } from '../encoding/bytes'
-import { fail, ok } from '../result'
-import type { Failure, Result } from '../result'
+import { concat, utf8 } from '../encoding/bytes.ts'
+import { fail, ok } from '../result.ts'
+import type { Failure, Result } from '../result.ts'
 
 /** Lengths of the scrypt salt and the AES-GCM nonce. */
 const SEAL_SALT_BYTES = 16

@@ -8,8 +8,8 @@
  */
 import { etc, getPublicKey, hashes, Point, sign as nobleSign, utils } from '@noble/ed25519'
 import { sha512 } from '@noble/hashes/sha2.js'
-import { NOBLE_CURVE } from './publicCurve'
-import { challengeOf, hashToCurve } from './vrfSuite'
+import { NOBLE_CURVE } from './publicCurve.ts'
+import { challengeOf, hashToCurve } from './vrfSuite.ts'
 
 hashes.sha512 = sha512
 

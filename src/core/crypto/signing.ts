@@ -3,12 +3,12 @@
  * domain tag and the network id, so a signature made for one purpose or network cannot be replayed
  * in another.
  */
-import { bodyRoot } from '../chain/bodyRoot'
-import { concat, equalBytes, toHex, u32le, utf8 } from '../encoding/bytes'
-import { sha256, taggedHash } from './hash'
-import type { Signer } from './ed25519'
-import { encode } from '../encoding/codec'
-import { memo } from '../memo'
+import { bodyRoot } from '../chain/bodyRoot.ts'
+import { concat, equalBytes, toHex, u32le, utf8 } from '../encoding/bytes.ts'
+import { sha256, taggedHash } from './hash.ts'
+import type { Signer } from './ed25519.ts'
+import { encode } from '../encoding/codec.ts'
+import { memo } from '../memo.ts'
 import {
   ChainConfig,
   FallbackStatus,
@@ -19,8 +19,8 @@ import {
   AbstentionMessage,
   Transaction,
   UnsignedTransaction
-} from '../schema'
-import type { RecordClaim, Vote } from '../schema'
+} from '../schema.ts'
+import type { RecordClaim, Vote } from '../schema.ts'
 
 const TAG_PROPOSAL = utf8('quorumble/proposal/1')
 const TAG_VOTE = utf8('quorumble/vote/1')

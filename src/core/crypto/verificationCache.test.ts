@@ -1,10 +1,10 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { utf8 } from '../encoding/bytes'
-import { createSigner } from './ed25519'
-import { VerificationCache } from './verificationCache'
-import { createAsyncVerifier, createPrefetch, createSyncVerifier } from './verifier'
-import type { SyncFastVerifier } from './verifier'
+import { utf8 } from '../encoding/bytes.ts'
+import { createSigner } from './ed25519.ts'
+import { VerificationCache } from './verificationCache.ts'
+import { createAsyncVerifier, createPrefetch, createSyncVerifier } from './verifier.ts'
+import type { SyncFastVerifier } from './verifier.ts'
 
 /** A small pool of keys and messages, so that the same valid and invalid checks recur. */
 const signers = [1, 2, 3].map(byte => createSigner(new Uint8Array(32).fill(byte)))

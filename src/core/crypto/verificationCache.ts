@@ -3,10 +3,10 @@
  * process. Fifty simulated nodes receive the same hundred votes per height, and each vote is
  * verified once instead of fifty times.
  */
-import type { SignatureCheck } from './ed25519'
-import { KEY_BYTES, SIGNATURE_BYTES } from './ed25519'
-import { GenerationMap } from '../generationMap'
-import { HASH_BYTES, sha256 } from './hash'
+import type { SignatureCheck } from './ed25519.ts'
+import { KEY_BYTES, SIGNATURE_BYTES } from './ed25519.ts'
+import { GenerationMap } from '../generationMap.ts'
+import { HASH_BYTES, sha256 } from './hash.ts'
 
 /**
  * The maximum number of valid signatures in the cache. This covers a few hundred heights of a

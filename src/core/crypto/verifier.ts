@@ -3,9 +3,9 @@
  * serves the simulator, and the asynchronous one serves WebCrypto, which only returns promises. The
  * rule is written once, as a generator that yields when it needs the fast verifier's result.
  */
-import type { SignatureCheck } from './ed25519'
-import { isWellFormed, verifyZip215 } from './ed25519'
-import type { VerificationCache } from './verificationCache'
+import type { SignatureCheck } from './ed25519.ts'
+import { isWellFormed, verifyZip215 } from './ed25519.ts'
+import type { VerificationCache } from './verificationCache.ts'
 
 /**
  * The minimum number of uncached signatures for which a batch is sent to another thread. Smaller

@@ -2,10 +2,10 @@ import { Point, utils } from '@noble/ed25519'
 import { createHash } from 'node:crypto'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { concat, fromHex, toHex, utf8 } from '../encoding/bytes'
-import { isAcceptableKey, KEY_BYTES, publicKeyOf } from './ed25519'
-import { vrfProver } from './secretKey'
-import { verifyVrf, VRF_OUTPUT_BYTES, VRF_PROOF_BYTES, vrfOutput } from './vrf'
+import { concat, fromHex, toHex, utf8 } from '../encoding/bytes.ts'
+import { isAcceptableKey, KEY_BYTES, publicKeyOf } from './ed25519.ts'
+import { vrfProver } from './secretKey.ts'
+import { verifyVrf, VRF_OUTPUT_BYTES, VRF_PROOF_BYTES, vrfOutput } from './vrf.ts'
 
 const hex = (text: string) => fromHex(text) as Uint8Array
 const { n: L, p: P } = Point.CURVE()

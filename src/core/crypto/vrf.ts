@@ -15,11 +15,11 @@
  *
  * This file handles only public data. The prover is in secretKey.ts.
  */
-import { equalBytes } from '../encoding/bytes'
-import { curve } from './curve'
-import { POINT_BYTES } from './points'
-import { GROUP_ORDER, bytesToBigInt } from './scalars'
-import { CHALLENGE_BYTES, challengeOf, hashToCurve, outputOf } from './vrfSuite'
+import { equalBytes } from '../encoding/bytes.ts'
+import { curve } from './curve.ts'
+import { POINT_BYTES } from './points.ts'
+import { GROUP_ORDER, bytesToBigInt } from './scalars.ts'
+import { CHALLENGE_BYTES, challengeOf, hashToCurve, outputOf } from './vrfSuite.ts'
 
 /** Length of a proof Gamma ‖ c ‖ s, in bytes: 32 + 16 + 32. */
 export const VRF_PROOF_BYTES = 80

@@ -2,9 +2,9 @@
  * The chain's interface to a verifiable random function. All nodes of a network use the same
  * scheme.
  */
-import { vrfProver } from './secretKey'
-import type { Multiply } from './secretKey'
-import { verifyVrf, vrfOutput } from './vrf'
+import { vrfProver } from './secretKey.ts'
+import type { Multiply } from './secretKey.ts'
+import { verifyVrf, vrfOutput } from './vrf.ts'
 
 export interface VrfScheme {
   /** The prover's multiplication, if the platform has a faster one. Signatures with noise use it too. */

@@ -2,8 +2,8 @@
  * The hashes of ECVRF-EDWARDS25519-SHA512-TAI that prover and verifier share. Inputs are public.
  */
 import { sha512 } from '@noble/hashes/sha2.js'
-import { concat, equalBytes } from '../encoding/bytes'
-import type { PublicCurve } from './publicCurve'
+import { concat, equalBytes } from '../encoding/bytes.ts'
+import type { PublicCurve } from './publicCurve.ts'
 
 /** The length of the challenge in a VRF proof, in bytes. RFC 9381 calls it cLen. */
 export const CHALLENGE_BYTES = 16

@@ -1,13 +1,13 @@
 import * as fc from 'fast-check'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { add, BASE, encode, encodings, L, multiply, SMALL_ORDER } from '../testing/edwards'
-import { curve } from './curve'
-import { createSigner, verifyCofactorless } from './ed25519'
-import { createInsecureSigner } from './insecureSigner'
-import { NOBLE_CURVE } from './publicCurve'
-import { bigIntToBytes, bytesToBigInt } from './scalars'
-import { verifyVrf } from './vrf'
-import { MAX_KEY_TABLES } from './wasmCurve'
+import { add, BASE, encode, encodings, L, multiply, SMALL_ORDER } from '../testing/edwards.ts'
+import { curve } from './curve.ts'
+import { createSigner, verifyCofactorless } from './ed25519.ts'
+import { createInsecureSigner } from './insecureSigner.ts'
+import { NOBLE_CURVE } from './publicCurve.ts'
+import { bigIntToBytes, bytesToBigInt } from './scalars.ts'
+import { verifyVrf } from './vrf.ts'
+import { MAX_KEY_TABLES } from './wasmCurve.ts'
 
 const seeds = fc.uint8Array({ minLength: 32, maxLength: 32 })
 
@@ -87,7 +87,11 @@ describe('with a stubbed WebAssembly global', () => {
   async function loadWith(webAssembly) {
     vi.resetModules()
     vi.stubGlobal('WebAssembly', webAssembly)
-    return { ...(await import('./ed25519')), ...(await import('./vrf')), ...(await import('./insecureSigner')) }
+    return {
+      ...(await import('./ed25519.ts')),
+      ...(await import('./vrf.ts')),
+      ...(await import('./insecureSigner.ts'))
+    }
   }
   afterEach(() => {
     vi.unstubAllGlobals()

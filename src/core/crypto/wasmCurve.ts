@@ -2,7 +2,7 @@
  * Implements `PublicCurve` with our own WebAssembly field arithmetic. It caches a table of
  * precomputed multiples for each known key.
  */
-import { toHex } from '../encoding/bytes'
+import { toHex } from '../encoding/bytes.ts'
 import {
   clearCofactor,
   decodeBasePoint,
@@ -11,8 +11,8 @@ import {
   MultiplesTable,
   newPoint,
   subtractPoint
-} from './points'
-import type { PublicCurve } from './publicCurve'
+} from './points.ts'
+import type { PublicCurve } from './publicCurve.ts'
 
 /**
  * The maximum number of public keys whose precomputed tables are cached. It is twice the size of

@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { smallBuffer } from './bufferShim'
+import { smallBuffer } from './bufferShim.ts'
 
 describe('Buffer shim', () => {
   it('writes the same bytes as Node’s Buffer', async () => {

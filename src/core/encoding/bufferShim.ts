@@ -4,7 +4,7 @@
  * add 8 kB to the download. Node's own `Buffer` is left in place. Only ssz.ts imports this module,
  * before anything else, so that no other code depends on the global.
  */
-import { utf8 } from './bytes'
+import { utf8 } from './bytes.ts'
 
 class SmallBuffer extends Uint8Array {
   /**

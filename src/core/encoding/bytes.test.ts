@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { compareBytes, concat, equalBytes, fromHex, fromUtf8, toHex, u32le, u64le, utf8 } from './bytes'
+import { compareBytes, concat, equalBytes, fromHex, fromUtf8, toHex, u32le, u64le, utf8 } from './bytes.ts'
 
 const bytes = (maxLength = 64) => fc.uint8Array({ maxLength })
 

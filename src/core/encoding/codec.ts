@@ -3,9 +3,9 @@
  * rejects bytes that do not re-encode to themselves. `decode` never throws; it returns a value or a
  * typed failure.
  */
-import { MAX_BLOCK_BYTES } from '../limits'
-import { assert, fail, ok } from '../result'
-import type { Result } from '../result'
+import { MAX_BLOCK_BYTES } from '../limits.ts'
+import { assert, fail, ok } from '../result.ts'
+import type { Result } from '../result.ts'
 
 /** A byte array and a DataView over the same memory. */
 interface ByteViews {

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { toHex, utf8 } from './bytes'
-import { taggedHash } from '../crypto/hash'
-import { merklePath, merkleRoot, merkleTree, rootFromPath, rootOf } from './merkle'
+import { toHex, utf8 } from './bytes.ts'
+import { taggedHash } from '../crypto/hash.ts'
+import { merklePath, merkleRoot, merkleTree, rootFromPath, rootOf } from './merkle.ts'
 
 const valuesOf = (count: number, salt = 0) => Array.from({ length: count }, (_, i) => utf8(`value ${salt} ${i}`))
 const treeOf = (values: Uint8Array[]) => merkleTree(values.length, index => values[index]!)

@@ -3,9 +3,9 @@
  * with different tags, so an inner node cannot be presented as a value. This prevents a
  * second-preimage attack, as in RFC 9162, section 2.1.
  */
-import { concat, utf8 } from './bytes'
-import { HASH_BYTES, sha256, taggedHash } from '../crypto/hash'
-import { assert } from '../result'
+import { concat, utf8 } from './bytes.ts'
+import { HASH_BYTES, sha256, taggedHash } from '../crypto/hash.ts'
+import { assert } from '../result.ts'
 
 /**
  * A tree stored as one flat array. Node i starts at byte 32·i and has the children 2i and 2i + 1.

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parsePastedBlock, cleanPastedHex, extractPastedJson } from './pastedText'
+import { parsePastedBlock, cleanPastedHex, extractPastedJson } from './pastedText.ts'
 
 const HASH = '574236e6'.repeat(8)
 

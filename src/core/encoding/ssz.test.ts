@@ -1,10 +1,10 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { toHex } from './bytes'
-import { encode } from './codec'
-import * as schemas from '../schema'
-import { ContainerType, RecordType } from './ssz'
-import { sampleOf } from '../testing/sample'
+import { toHex } from './bytes.ts'
+import { encode } from './codec.ts'
+import * as schemas from '../schema.ts'
+import { ContainerType, RecordType } from './ssz.ts'
+import { sampleOf } from '../testing/sample.ts'
 
 type Fields = RecordType<Record<never, never>>['fields'] & Record<string, typeof schemas.Bytes32>
 const records = Object.entries(schemas).flatMap(([name, schema]) =>

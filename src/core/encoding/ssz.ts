@@ -5,8 +5,8 @@
  * Import the library only through this module, because the hasher must be selected and the `Buffer`
  * shim installed before the library loads.
  */
-import './bufferShim'
-import './hasher'
+import './bufferShim.ts'
+import './hasher.ts'
 
 import {
   BranchNodeStruct,

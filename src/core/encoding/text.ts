@@ -3,7 +3,7 @@
  * forbidden ranges are listed explicitly, because Unicode property tables differ between engine
  * versions and transaction validity must not.
  */
-import { fromUtf8 } from './bytes'
+import { fromUtf8 } from './bytes.ts'
 
 /**
  * Control characters, direction marks and overrides, invisible operators and the byte order mark.

@@ -1,14 +1,14 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { toHex } from './bytes'
-import { decode, encode } from './codec'
-import type { Schema } from './codec'
-import { INLINE_BODY_BYTES, MAX_PAYLOAD_BYTES, MAX_VALIDATORS } from '../limits'
-import { Announce, Block, Certificate, Genesis, Header, Presence, State, Transaction, Vote } from '../schema'
-import type { Draw } from '../testing/sample'
-import { sampleOf } from '../testing/sample'
-import { decodeMessage, encodeMessage, MESSAGES } from './wire'
-import type { MessageName } from './wire'
+import { toHex } from './bytes.ts'
+import { decode, encode } from './codec.ts'
+import type { Schema } from './codec.ts'
+import { INLINE_BODY_BYTES, MAX_PAYLOAD_BYTES, MAX_VALIDATORS } from '../limits.ts'
+import { Announce, Block, Certificate, Genesis, Header, Presence, State, Transaction, Vote } from '../schema.ts'
+import type { Draw } from '../testing/sample.ts'
+import { sampleOf } from '../testing/sample.ts'
+import { decodeMessage, encodeMessage, MESSAGES } from './wire.ts'
+import type { MessageName } from './wire.ts'
 
 const NAMES = Object.keys(MESSAGES) as MessageName[]
 const SCHEMAS = { Announce, Block, Certificate, Genesis, Header, Presence, State, Transaction, Vote }

@@ -3,16 +3,23 @@
  * of that kind's schema. Gossip kinds start at 1, requests at 32, replies at 64 and a feed's own at 96, so a message on
  * the wrong channel is rejected by its first byte.
  */
-import { decode, encodeWithPrefix } from './codec'
-import type { Schema } from './codec'
-import { ChannelRequest, PAGE_BYTES, SignedChannelReply } from '../channels/schema'
-import { HeaderUpdate } from '../light/headerUpdate'
-import { StateHeaderReply, StateHeaderRequest } from '../light/schema'
-import { MAX_BLOCK_BYTES, MAX_WITNESS_REPLY } from '../limits'
-import { AgentsReply, AgentsRequest, ProofReply, ProofRequest, ValuesReply, ValuesRequest } from '../proofs/proofSchema'
-import { PackedWitnessReply, WitnessRequest } from '../proofs/blockWitnessSchema'
-import { fail, ok } from '../result'
-import type { Result } from '../result'
+import { decode, encodeWithPrefix } from './codec.ts'
+import type { Schema } from './codec.ts'
+import { ChannelRequest, PAGE_BYTES, SignedChannelReply } from '../channels/schema.ts'
+import { HeaderUpdate } from '../light/headerUpdate.ts'
+import { StateHeaderReply, StateHeaderRequest } from '../light/schema.ts'
+import { MAX_BLOCK_BYTES, MAX_WITNESS_REPLY } from '../limits.ts'
+import {
+  AgentsReply,
+  AgentsRequest,
+  ProofReply,
+  ProofRequest,
+  ValuesReply,
+  ValuesRequest
+} from '../proofs/proofSchema.ts'
+import { PackedWitnessReply, WitnessRequest } from '../proofs/blockWitnessSchema.ts'
+import { fail, ok } from '../result.ts'
+import type { Result } from '../result.ts'
 import {
   Announce,
   BodiesReply,
@@ -36,9 +43,9 @@ import {
   SubmitRequest,
   Transaction,
   Vote
-} from '../schema'
-import { ChunksReply, ChunksRequest, ManifestReply, ManifestRequest, MAX_MANIFEST_REPLY } from '../sync/messages'
-import { RehearsalReply } from '../transactions/rehearsalSchema'
+} from '../schema.ts'
+import { ChunksReply, ChunksRequest, ManifestReply, ManifestRequest, MAX_MANIFEST_REPLY } from '../sync/messages.ts'
+import { RehearsalReply } from '../transactions/rehearsalSchema.ts'
 
 /**
  * The major version of the wire protocol. A node ignores any peer whose handshake (hello) message

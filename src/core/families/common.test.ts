@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { createNetwork, signerAt } from '../testing/network'
-import { firstOpenRank, createRankLookup, lowestTicketFirst, MAX_RANK, slotStart } from './common'
-import type { RoundClock } from './family'
+import { createNetwork, signerAt } from '../testing/network.ts'
+import { firstOpenRank, createRankLookup, lowestTicketFirst, MAX_RANK, slotStart } from './common.ts'
+import type { RoundClock } from './family.ts'
 
 const DUE_AT = 1_000_000
 

@@ -2,21 +2,21 @@
  * Helpers for proposer ranking, slot timing and payouts. Most consensus families (rules for ranking
  * proposers) share them. A family that needs different behaviour provides its own versions.
  */
-import { compareBytes, equalBytes } from '../encoding/bytes'
-import { taggedHash } from '../crypto/hash'
-import { SETTLING_BLOCKS } from '../limits'
-import { memo } from '../memo'
-import { lastResortByFullScan } from '../oldRules/registryScans'
-import { fail } from '../result'
-import type { Failure } from '../result'
-import { AGENT_PENALISED } from '../schema'
-import type { AgentRecord, ChainConfig, Genesis, Header } from '../schema'
-import { expectedAgents } from '../state/attendance'
-import { guestsOf, seatingOf } from '../state/seating'
-import type { Seating } from '../state/seatingSchema'
-import type { WorldState } from '../state/worldState'
-import type { Family, Payout, RankedProposer, RoundClock, Turn } from './family'
-import { gridTimestamp } from './grid'
+import { compareBytes, equalBytes } from '../encoding/bytes.ts'
+import { taggedHash } from '../crypto/hash.ts'
+import { SETTLING_BLOCKS } from '../limits.ts'
+import { memo } from '../memo.ts'
+import { lastResortByFullScan } from '../oldRules/registryScans.ts'
+import { fail } from '../result.ts'
+import type { Failure } from '../result.ts'
+import { AGENT_PENALISED } from '../schema.ts'
+import type { AgentRecord, ChainConfig, Genesis, Header } from '../schema.ts'
+import { expectedAgents } from '../state/attendance.ts'
+import { guestsOf, seatingOf } from '../state/seating.ts'
+import type { Seating } from '../state/seatingSchema.ts'
+import type { WorldState } from '../state/worldState.ts'
+import type { Family, Payout, RankedProposer, RoundClock, Turn } from './family.ts'
+import { gridTimestamp } from './grid.ts'
 
 export const NO_CLAIM = new Uint8Array(0)
 

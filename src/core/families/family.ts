@@ -9,11 +9,11 @@
  *
  * Every answer is a pure function of the parent state and the arguments.
  */
-import type { Schema } from '../encoding/codec'
-import type { Failure } from '../result'
-import type { ChainConfig, Genesis, Header } from '../schema'
-import type { UintNumberType } from '../encoding/ssz'
-import type { WorldState } from '../state/worldState'
+import type { Schema } from '../encoding/codec.ts'
+import type { Failure } from '../result.ts'
+import type { ChainConfig, Genesis, Header } from '../schema.ts'
+import type { UintNumberType } from '../encoding/ssz.ts'
+import type { WorldState } from '../state/worldState.ts'
 
 export interface RankedProposer {
   publicKey: Uint8Array

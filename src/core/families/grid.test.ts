@@ -1,10 +1,10 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Header } from '../schema'
-import { featuresOf, FIRST_VERSION } from '../state/version'
-import type { WorldState } from '../state/worldState'
-import { createNetwork, TEST_TIME } from '../testing/network'
-import { checkGridTimestamp, firstGridTimestamp, gridTimestamp } from './grid'
+import type { Header } from '../schema.ts'
+import { featuresOf, FIRST_VERSION } from '../state/version.ts'
+import type { WorldState } from '../state/worldState.ts'
+import { createNetwork, TEST_TIME } from '../testing/network.ts'
+import { checkGridTimestamp, firstGridTimestamp, gridTimestamp } from './grid.ts'
 
 const SLOT_MS = 1200
 const DAY_MS = 86_400_000

@@ -2,10 +2,10 @@
  * Timestamp rules for families whose blocks fall on a fixed time grid (R10). The valid timestamps
  * follow from the parent state alone, so the proposer and the validators agree on them.
  */
-import { fail } from '../result'
-import type { Failure } from '../result'
-import type { Header } from '../schema'
-import type { WorldState } from '../state/worldState'
+import { fail } from '../result.ts'
+import type { Failure } from '../result.ts'
+import type { Header } from '../schema.ts'
+import type { WorldState } from '../state/worldState.ts'
 
 /**
  * Returns the latest grid point at or before `time`. Rounding down gives all honest proposers of a

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { checkConfig, configWith, FAMILIES, familyModule, parametersOf } from './registry'
+import { checkConfig, configWith, FAMILIES, familyModule, parametersOf } from './registry.ts'
 
 describe('configWith', () => {
   const vision = familyModule('vision')!

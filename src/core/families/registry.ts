@@ -2,21 +2,21 @@
  * Maps a chain configuration to its consensus family, the rule for ranking proposers. This is the
  * only module that knows every family.
  */
-import { toHex } from '../encoding/bytes'
-import { decodeTrusted, encode } from '../encoding/codec'
-import { memo } from '../memo'
-import { assert, fail, ok } from '../result'
-import type { Failure, Result } from '../result'
-import { ChainConfig } from '../schema'
-import type { Genesis } from '../schema'
-import { featuresOf, FIRST_VERSION } from '../state/version'
-import type { WorldState } from '../state/worldState'
-import type { Family, FamilyModule } from './family'
-import { chaos } from './chaos/rules'
-import { isBacked, MODE_BACKED, midnight } from './midnight/rules'
-import type { ProofSource } from './spacetime/proofSource'
-import { spacetime, spacetimeWith } from './spacetime/rules'
-import { vision } from './vision/rules'
+import { toHex } from '../encoding/bytes.ts'
+import { decodeTrusted, encode } from '../encoding/codec.ts'
+import { memo } from '../memo.ts'
+import { assert, fail, ok } from '../result.ts'
+import type { Failure, Result } from '../result.ts'
+import { ChainConfig } from '../schema.ts'
+import type { Genesis } from '../schema.ts'
+import { featuresOf, FIRST_VERSION } from '../state/version.ts'
+import type { WorldState } from '../state/worldState.ts'
+import type { Family, FamilyModule } from './family.ts'
+import { chaos } from './chaos/rules.ts'
+import { isBacked, MODE_BACKED, midnight } from './midnight/rules.ts'
+import type { ProofSource } from './spacetime/proofSource.ts'
+import { spacetime, spacetimeWith } from './spacetime/rules.ts'
+import { vision } from './vision/rules.ts'
 
 /** All families, in the order in which the UI lists them. */
 export const FAMILIES: readonly FamilyModule[] = [chaos, midnight, spacetime, vision]

@@ -1,7 +1,7 @@
 /** Summarises who made a block final, for a node's status and a proof's verdict. */
-import { cachedHex } from '../encoding/bytes'
-import { isQuorum } from '../state/worldState'
-import type { ValidatorSet } from '../state/worldState'
+import { cachedHex } from '../encoding/bytes.ts'
+import { isQuorum } from '../state/worldState.ts'
+import type { ValidatorSet } from '../state/worldState.ts'
 
 /** Who made a block final. */
 export interface FinalisedBy {

@@ -6,13 +6,13 @@
  * sync skips as far ahead as it can, and bisects when a header does not link. Its cost depends on
  * the number of validator set changes, not on the number of blocks.
  */
-import { equalBytes } from '../encoding/bytes'
-import { fail, ok } from '../result'
-import type { Result } from '../result'
-import { inspectStateHeader, linkStateHeader } from './stateHeader'
-import type { InspectedHeader, LightNetwork, TrustedState } from './stateHeader'
-import { FULL_PATH_HEADERS, MAX_HEIGHT } from './schema'
-import type { StateHeader } from './schema'
+import { equalBytes } from '../encoding/bytes.ts'
+import { fail, ok } from '../result.ts'
+import type { Result } from '../result.ts'
+import { inspectStateHeader, linkStateHeader } from './stateHeader.ts'
+import type { InspectedHeader, LightNetwork, TrustedState } from './stateHeader.ts'
+import { FULL_PATH_HEADERS, MAX_HEIGHT } from './schema.ts'
+import type { StateHeader } from './schema.ts'
 
 /**
  * The maximum number of headers that wait for an earlier header to become trusted during bisection.

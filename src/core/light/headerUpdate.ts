@@ -3,17 +3,17 @@
  * the validator sets that the previous message implied, together with hints of what has changed.
  * The hints prove nothing: a false one costs a request, or delays one until a periodic refresh.
  */
-import { taggedHash } from '../crypto/hash'
-import { equalBytes } from '../encoding/bytes'
-import { encode } from '../encoding/codec'
-import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz'
-import type { ValueOf } from '../encoding/ssz'
-import { MAX_BLOCK_TRANSACTIONS, MAX_LOOKAHEAD_EPOCHS, MAX_RANGE_BLOCKS } from '../limits'
-import { memo } from '../memo'
-import { Claim } from '../proofs/proofSchema'
-import { ChainConfig, Header, ValidatorList } from '../schema'
-import type { ValidatorEntry, ValidatorSets } from '../schema'
-import { listKey, packSets, StateHeader, unpackSets } from './schema'
+import { taggedHash } from '../crypto/hash.ts'
+import { equalBytes } from '../encoding/bytes.ts'
+import { encode } from '../encoding/codec.ts'
+import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz.ts'
+import type { ValueOf } from '../encoding/ssz.ts'
+import { MAX_BLOCK_TRANSACTIONS, MAX_LOOKAHEAD_EPOCHS, MAX_RANGE_BLOCKS } from '../limits.ts'
+import { memo } from '../memo.ts'
+import { Claim } from '../proofs/proofSchema.ts'
+import { ChainConfig, Header, ValidatorList } from '../schema.ts'
+import type { ValidatorEntry, ValidatorSets } from '../schema.ts'
+import { listKey, packSets, StateHeader, unpackSets } from './schema.ts'
 
 /** The bytes of a key or a hash in a hint. With four, false matches are rare among a million agents. */
 const HINT_BYTES = 4

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
-import { decode, encode } from '../encoding/codec'
-import { fromHex, toHex } from '../encoding/bytes'
-import { createSyncVerifier } from '../crypto/verifier'
-import { VerificationCache } from '../crypto/verificationCache'
-import { VOTE_FINALISE } from '../schema'
-import { blockHash } from '../crypto/signing'
-import { createLightChain, finalisedBy, headerOver, verifyStateHeader, withSets } from '../testing/lightChain'
-import type { LightChain } from '../testing/lightChain'
-import { addBlock, certificateFor, createNetwork, makeBlock, signerAt } from '../testing/network'
-import { HeaderSync } from './headerSync'
-import type { HeaderQuery } from './headerSync'
-import { StateHeader } from './schema'
+import { decode, encode } from '../encoding/codec.ts'
+import { fromHex, toHex } from '../encoding/bytes.ts'
+import { createSyncVerifier } from '../crypto/verifier.ts'
+import { VerificationCache } from '../crypto/verificationCache.ts'
+import { VOTE_FINALISE } from '../schema.ts'
+import { blockHash } from '../crypto/signing.ts'
+import { createLightChain, finalisedBy, headerOver, verifyStateHeader, withSets } from '../testing/lightChain.ts'
+import type { LightChain } from '../testing/lightChain.ts'
+import { addBlock, certificateFor, createNetwork, makeBlock, signerAt } from '../testing/network.ts'
+import { HeaderSync } from './headerSync.ts'
+import type { HeaderQuery } from './headerSync.ts'
+import { StateHeader } from './schema.ts'
 import {
   genesisTrust,
   inspectStateHeader,
@@ -18,7 +18,7 @@ import {
   linkStateHeader,
   makeStateHeader,
   trustCheckpoint
-} from './stateHeader'
+} from './stateHeader.ts'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })

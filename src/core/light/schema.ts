@@ -3,13 +3,13 @@
  * root with a finality certificate and includes the validator sets from that same state. Those sets
  * verify both this certificate and later headers.
  */
-import { MAX_LOOKAHEAD_EPOCHS } from '../limits'
-import { cachedHex } from '../encoding/bytes'
-import { memo } from '../memo'
-import type { ValidatorEntry, ValidatorSets } from '../schema'
-import { Certificate, Header, Transaction, ValidatorList } from '../schema'
-import { ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz'
-import type { ValueOf } from '../encoding/ssz'
+import { MAX_LOOKAHEAD_EPOCHS } from '../limits.ts'
+import { cachedHex } from '../encoding/bytes.ts'
+import { memo } from '../memo.ts'
+import type { ValidatorEntry, ValidatorSets } from '../schema.ts'
+import { Certificate, Header, Transaction, ValidatorList } from '../schema.ts'
+import { ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz.ts'
+import type { ValueOf } from '../encoding/ssz.ts'
 
 /**
  * The maximum number of block headers between a state and the block whose certificate finalises it.

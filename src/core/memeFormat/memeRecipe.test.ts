@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { utf8 } from '../encoding/bytes'
-import { MAX_LAYER_BYTES, MAX_LAYERS, MAX_RECIPE_BYTES } from '../limits'
+import { utf8 } from '../encoding/bytes.ts'
+import { MAX_LAYER_BYTES, MAX_LAYERS, MAX_RECIPE_BYTES } from '../limits.ts'
 import {
   ASCII_COLUMNS,
   ASCII_ROWS,
@@ -19,10 +19,10 @@ import {
   LAYER_TEXT,
   PALETTE_SIZE,
   TEXT_STYLES
-} from './memeRecipe'
-import type { Layer, MemeContent, Recipe } from './memeRecipe'
-import { TYPED_TEXT } from '../testing/typedText'
-import { checkMemeText, LAYER_TEXT_RULE, sanitiseMemeText, TEXT_RULE } from './memeText'
+} from './memeRecipe.ts'
+import type { Layer, MemeContent, Recipe } from './memeRecipe.ts'
+import { TYPED_TEXT } from '../testing/typedText.ts'
+import { checkMemeText, LAYER_TEXT_RULE, sanitiseMemeText, TEXT_RULE } from './memeText.ts'
 
 const natural = (max: number) => fc.integer({ min: 0, max })
 const commonFields = (kind: number) => ({

@@ -7,14 +7,14 @@
  *
  * The `text` and `ascii` formats contain only characters and have no layers.
  */
-import { fromUtf8, utf8 } from '../encoding/bytes'
-import { decode, encode } from '../encoding/codec'
-import { MAX_LAYERS, MAX_LAYER_BYTES, MAX_RECIPE_BYTES } from '../limits'
-import { fail, ok } from '../result'
-import type { Failure, Result } from '../result'
-import { ByteListType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz'
-import type { ValueOf } from '../encoding/ssz'
-import { checkMemeText, LAYER_TEXT_RULE, TEXT_RULE } from './memeText'
+import { fromUtf8, utf8 } from '../encoding/bytes.ts'
+import { decode, encode } from '../encoding/codec.ts'
+import { MAX_LAYERS, MAX_LAYER_BYTES, MAX_RECIPE_BYTES } from '../limits.ts'
+import { fail, ok } from '../result.ts'
+import type { Failure, Result } from '../result.ts'
+import { ByteListType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz.ts'
+import type { ValueOf } from '../encoding/ssz.ts'
+import { checkMemeText, LAYER_TEXT_RULE, TEXT_RULE } from './memeText.ts'
 
 /** Format numbers, matching `MEME_FORMATS`. A remix is a picture that references a parent meme. */
 export const FORMAT_TEXT = 1

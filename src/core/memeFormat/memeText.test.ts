@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { CAPTION_RULE, checkMemeText, sanitiseMemeText, TAG_RULE } from './memeText'
+import { CAPTION_RULE, checkMemeText, sanitiseMemeText, TAG_RULE } from './memeText.ts'
 
 it.each([
   ['a text that is too long', 'x'.repeat(TAG_RULE.maxLength + 1), TAG_RULE],

@@ -3,8 +3,8 @@
  * point ranges instead of Unicode categories because they affect transaction validity, and browsers
  * may implement different Unicode versions.
  */
-import { fail } from '../result'
-import type { Failure } from '../result'
+import { fail } from '../result.ts'
+import type { Failure } from '../result.ts'
 
 /**
  * The maximum number of combining marks on one letter. Real writing systems need up to four, and

@@ -3,8 +3,8 @@
  * followed by its leave. Mempools and proposers drop one that is alone. Block validity does not
  * depend on that.
  */
-import type { Transaction } from '../schema'
-import { isImmediateLeave, isLightRegistration } from '../transactions/lightRegistration'
+import type { Transaction } from '../schema.ts'
+import { isImmediateLeave, isLightRegistration } from '../transactions/lightRegistration.ts'
 
 /** @param pending returns the transactions of the same sender that wait for a block */
 export const isLoneRegistration = (transaction: Transaction, pending: () => readonly Transaction[]): boolean =>

@@ -1,6 +1,6 @@
 /** Rooms of rules 3 to 5 weigh votes by the disk space that an agent has registered, which nobody verifies. */
-import { toHex } from '../encoding/bytes'
-import type { AgentRecord, Plot } from '../schema'
+import { toHex } from '../encoding/bytes.ts'
+import type { AgentRecord, Plot } from '../schema.ts'
 
 /** The registered disk space that gives one unit of voting weight, in leaves of 32 bytes. */
 export const LEAVES_PER_WEIGHT = 64

@@ -1,9 +1,9 @@
 /** Rooms of rules 3 to 6 have no attendance list, so they rank proposers by reading the whole registry. */
-import { cachedHex, compareBytes, equalBytes } from '../encoding/bytes'
-import type { RankedProposer } from '../families/family'
-import { AGENT_PENALISED } from '../schema'
-import type { AgentRecord } from '../schema'
-import type { WorldState } from '../state/worldState'
+import { cachedHex, compareBytes, equalBytes } from '../encoding/bytes.ts'
+import type { RankedProposer } from '../families/family.ts'
+import { AGENT_PENALISED } from '../schema.ts'
+import type { AgentRecord } from '../schema.ts'
+import type { WorldState } from '../state/worldState.ts'
 
 /** Orders the fallback proposers without leaving any position unused (see `lastResort`). */
 export function lastResortByFullScan(

@@ -1,8 +1,8 @@
 /** Rooms of rules 8 store their seating without the list of held calls. */
-import { decodeTrusted, encode } from '../encoding/codec'
-import { ContainerType } from '../encoding/ssz'
-import { cachedRecordReader } from '../state/customRecords'
-import { Seating, SEATING_RECORD } from '../state/seatingSchema'
+import { decodeTrusted, encode } from '../encoding/codec.ts'
+import { ContainerType } from '../encoding/ssz.ts'
+import { cachedRecordReader } from '../state/customRecords.ts'
+import { Seating, SEATING_RECORD } from '../state/seatingSchema.ts'
 
 const { members, vacancies, guests, lap, standby } = Seating.fields
 const SeatingOfRules8 = new ContainerType({ members, vacancies, guests, lap, standby })

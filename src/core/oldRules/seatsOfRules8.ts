@@ -1,6 +1,6 @@
 /** Rooms of rules 8 hold no calls, and call every member in its turn, however light it is. */
-import { Seats } from '../consensus/seats'
-import { MAX_STANDBY, STANDBY_MEMBERS } from '../limits'
+import { Seats } from '../consensus/seats.ts'
+import { MAX_STANDBY, STANDBY_MEMBERS } from '../limits.ts'
 
 export class SeatsOfRules8 extends Seats {
   override callStandby(): void {

@@ -11,10 +11,16 @@ import {
   TARGET_FEES,
   technicalScore,
   whimOf
-} from './blockEvaluation'
-import type { EvaluationFacts, Mood, ReasonName } from './blockEvaluation'
-import { checkPersonality, defaultPersonality, PERSONALITIES, PERSONALITY_TYPES, personalityOf } from './personalities'
-import type { Personality, PersonalityType } from './personalities'
+} from './blockEvaluation.ts'
+import type { EvaluationFacts, Mood, ReasonName } from './blockEvaluation.ts'
+import {
+  checkPersonality,
+  defaultPersonality,
+  PERSONALITIES,
+  PERSONALITY_TYPES,
+  personalityOf
+} from './personalities.ts'
+import type { Personality, PersonalityType } from './personalities.ts'
 
 const bytes = (fill: number) => new Uint8Array(32).fill(fill)
 const whim = { judge: bytes(1), block: bytes(2) }

@@ -12,9 +12,9 @@
  * weight. All arithmetic uses integers, so a result can be reproduced from the facts, the agent's
  * key and the block hash.
  */
-import { taggedHash } from '../crypto/hash'
-import { MAX_OPINION_REASONS } from '../limits'
-import type { Personality, PersonalityType } from './personalities'
+import { taggedHash } from '../crypto/hash.ts'
+import { MAX_OPINION_REASONS } from '../limits.ts'
+import type { Personality, PersonalityType } from './personalities.ts'
 
 /**
  * The maximum number of slots by which a validator can delay its vote for a block that it dislikes

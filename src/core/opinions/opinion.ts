@@ -2,13 +2,13 @@
  * Converts between a block evaluation and a signed opinion message. The wire format uses unsigned
  * integers, so scores and points are shifted by `POINTS_OFFSET`.
  */
-import type { Signer } from '../crypto/ed25519'
-import { fail } from '../result'
-import type { Failure } from '../result'
-import { POINTS_OFFSET, VERDICT_APPROVE, VERDICT_REJECT } from '../schema'
-import type { Opinion } from '../schema'
-import { signOpinion } from '../crypto/signing'
-import type { BlockEvaluation } from './blockEvaluation'
+import type { Signer } from '../crypto/ed25519.ts'
+import { fail } from '../result.ts'
+import type { Failure } from '../result.ts'
+import { POINTS_OFFSET, VERDICT_APPROVE, VERDICT_REJECT } from '../schema.ts'
+import type { Opinion } from '../schema.ts'
+import { signOpinion } from '../crypto/signing.ts'
+import type { BlockEvaluation } from './blockEvaluation.ts'
 
 /**
  * The decoded content of an opinion, which is a validator's signed evaluation of a block. The

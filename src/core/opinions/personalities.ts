@@ -2,8 +2,8 @@
  * Defines the nine personalities. Each one has weights for the components of a block's score, an
  * approval threshold and a noise amplitude. Their special rules are in blockEvaluation.ts.
  */
-import { fail } from '../result'
-import type { Failure } from '../result'
+import { fail } from '../result.ts'
+import type { Failure } from '../result.ts'
 
 export const PERSONALITY_TYPES = [
   'lawful',

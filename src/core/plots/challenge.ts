@@ -3,12 +3,12 @@
  * The same rules apply to the proof of space in a block and to shares, the smaller proofs that
  * determine voting weight.
  */
-import { concat, u32le } from '../encoding/bytes'
-import { HASH_BYTES, sha256, taggedHash } from '../crypto/hash'
-import type { Plot } from '../schema'
-import { PAGE_FUNCTION, PAGE_LEAVES, PAGE_PARTS } from './leafFunctions'
-import { plotLeaf } from './leaves'
-import { plotPage } from './pages'
+import { concat, u32le } from '../encoding/bytes.ts'
+import { HASH_BYTES, sha256, taggedHash } from '../crypto/hash.ts'
+import type { Plot } from '../schema.ts'
+import { PAGE_FUNCTION, PAGE_LEAVES, PAGE_PARTS } from './leafFunctions.ts'
+import { plotLeaf } from './leaves.ts'
+import { plotPage } from './pages.ts'
 
 /**
  * Returns the challenge against which plot leaves are scored. It derives from the random beacon and

@@ -3,11 +3,11 @@
  * times as fast, and is a separate module because the rest of the app does not need its few
  * kilobytes of code.
  */
-import { HASH_BYTES } from '../crypto/hash'
-import { instantiate } from '../crypto/wasm/instance'
-import { scanLeaves } from './scan'
-import type { BatchScorer, ScanResult } from './scan'
-import { fillConstants, SCORE_OFFSETS, RUN_LEAVES, scoreModule } from './scoreCode'
+import { HASH_BYTES } from '../crypto/hash.ts'
+import { instantiate } from '../crypto/wasm/instance.ts'
+import { scanLeaves } from './scan.ts'
+import type { BatchScorer, ScanResult } from './scan.ts'
+import { fillConstants, SCORE_OFFSETS, RUN_LEAVES, scoreModule } from './scoreCode.ts'
 
 function createSimdScorer(): BatchScorer {
   const { memory, run } = instantiate(scoreModule())

@@ -3,8 +3,8 @@
  * the plot seed and the leaf index. Plot pages are derived from these leaves.
  */
 import { digest } from '@chainsafe/as-sha256'
-import { concat, utf8 } from '../encoding/bytes'
-import { HASH_BYTES, sha256 } from '../crypto/hash'
+import { concat, utf8 } from '../encoding/bytes.ts'
+import { HASH_BYTES, sha256 } from '../crypto/hash.ts'
 
 const TAG_LEAF = 'plot-leaf'
 

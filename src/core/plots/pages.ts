@@ -6,12 +6,12 @@
  * The page is the raw ROMix output. It omits scrypt's final hash, because a miner could otherwise
  * store a short intermediate hash and derive the page from it.
  */
-import { concat } from '../encoding/bytes'
-import { GenerationMap } from '../generationMap'
-import { PAGE_LEAVES } from './leafFunctions'
-import { leafRange } from './leaves'
-import { createRomix } from './romix'
-import type { Romix } from './romix'
+import { concat } from '../encoding/bytes.ts'
+import { GenerationMap } from '../generationMap.ts'
+import { PAGE_LEAVES } from './leafFunctions.ts'
+import { leafRange } from './leaves.ts'
+import { createRomix } from './romix.ts'
+import type { Romix } from './romix.ts'
 
 /**
  * The number of rows in the ROMix table. Both plotting time and verification time grow with it.

@@ -2,8 +2,8 @@ import { pbkdf2 } from '@noble/hashes/pbkdf2.js'
 import { scrypt } from '@noble/hashes/scrypt.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { describe, expect, it } from 'vitest'
-import { utf8 } from '../encoding/bytes'
-import { createRomix, PAGE_BYTES } from './romix'
+import { utf8 } from '../encoding/bytes.ts'
+import { createRomix, PAGE_BYTES } from './romix.ts'
 
 const r = 2
 /** Computes scrypt (RFC 7914) with our ROMix as its middle step. */

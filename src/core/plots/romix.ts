@@ -2,8 +2,8 @@
  * Runs scrypt's ROMix on plot pages in WebAssembly, either one page at a time or four in parallel
  * with SIMD.
  */
-import { instantiate } from '../crypto/wasm/instance'
-import { PAGE_WORDS, romixModule } from './romixCode'
+import { instantiate } from '../crypto/wasm/instance.ts'
+import { PAGE_WORDS, romixModule } from './romixCode.ts'
 
 /** Size of a page, which is eight leaves and equals one scrypt block with r = 2. */
 export const PAGE_BYTES = 4 * PAGE_WORDS

@@ -18,8 +18,8 @@ import {
   tee,
   V128,
   vector
-} from '../crypto/wasm/assembler'
-import type { Code } from '../crypto/wasm/assembler'
+} from '../crypto/wasm/assembler.ts'
+import type { Code } from '../crypto/wasm/assembler.ts'
 
 /** The number of 32-bit words in a page. */
 export const PAGE_WORDS = 64

@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { u32le } from '../encoding/bytes'
-import { taggedHash } from '../crypto/hash'
-import { RUN_LEAVES } from './scoreCode'
-import { plotLeaf } from './leaves'
-import { MAX_SHARES } from '../limits'
-import { isShare, scoreOf } from './challenge'
+import { u32le } from '../encoding/bytes.ts'
+import { taggedHash } from '../crypto/hash.ts'
+import { RUN_LEAVES } from './scoreCode.ts'
+import { plotLeaf } from './leaves.ts'
+import { MAX_SHARES } from '../limits.ts'
+import { isShare, scoreOf } from './challenge.ts'
 
 const leafAt = (leaves, i) => leaves.subarray(32 * i, 32 * i + 32)
 const owner = taggedHash('test-key', u32le(1))
@@ -36,7 +36,7 @@ describe.each(['with SIMD', 'without SIMD'])('scanning leaves %s', how => {
           throw new Error('CompileError')
         }
       })
-    return (await import('./fastScan')).scanLeavesFast
+    return (await import('./fastScan.ts')).scanLeavesFast
   }
 
   it('finds the same best score as hashing each leaf separately', async () => {
@@ -78,7 +78,7 @@ describe.each(['with SIMD', 'without SIMD'])('scanning leaves %s', how => {
 })
 
 it('finds the best-scoring leaf even if it is not in the first batch of leaves', async () => {
-  const { scanLeavesFast: scan } = await import('./fastScan')
+  const { scanLeavesFast: scan } = await import('./fastScan.ts')
   const challenge = taggedHash('test-challenge', u32le(7))
   // Find a leaf that scores lower than all 64 repeated leaves.
   let winner = 0

@@ -3,10 +3,10 @@
  * score well enough to count as shares (small proofs of disk space). This is a miner's inner loop.
  */
 import { hashInto } from '@chainsafe/as-sha256'
-import { compareBytes, concat } from '../encoding/bytes'
-import { HASH_BYTES, sha256 } from '../crypto/hash'
-import { MAX_SHARES } from '../limits'
-import { maxShareFirstWord, isShare } from './challenge'
+import { compareBytes, concat } from '../encoding/bytes.ts'
+import { HASH_BYTES, sha256 } from '../crypto/hash.ts'
+import { MAX_SHARES } from '../limits.ts'
+import { maxShareFirstWord, isShare } from './challenge.ts'
 
 export interface ScanResult {
   /** The leaf with the lowest score, or null if no score is below the given bound. */

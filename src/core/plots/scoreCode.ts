@@ -4,8 +4,20 @@
  * determines the lowest score. Omitting the other words makes a scan 2.5 times as fast as hashing
  * each pair with a library.
  */
-import { assemble, constant, get, I32, leb, MULTIPLY, repeat, set, tee, V128, vector } from '../crypto/wasm/assembler'
-import type { Code } from '../crypto/wasm/assembler'
+import {
+  assemble,
+  constant,
+  get,
+  I32,
+  leb,
+  MULTIPLY,
+  repeat,
+  set,
+  tee,
+  V128,
+  vector
+} from '../crypto/wasm/assembler.ts'
+import type { Code } from '../crypto/wasm/assembler.ts'
 
 /** SHA-256 dimensions: rounds per block, words in the state and words in a block. */
 const ROUNDS = 64

@@ -1,14 +1,14 @@
 /** Proves the records of several agents against one state header, for a light node that shows their names. */
-import { memo } from '../memo'
-import { fail, ok } from '../result'
-import type { Result } from '../result'
-import { State } from '../schema'
-import type { AgentRecord } from '../schema'
-import type { WorldState } from '../state/worldState'
-import type { Claim } from './proofSchema'
-import { AGENTS_PATH, proveValue } from './prove'
-import { formatPath } from './subject'
-import { openClaim } from './verifyProof'
+import { memo } from '../memo.ts'
+import { fail, ok } from '../result.ts'
+import type { Result } from '../result.ts'
+import { State } from '../schema.ts'
+import type { AgentRecord } from '../schema.ts'
+import type { WorldState } from '../state/worldState.ts'
+import type { Claim } from './proofSchema.ts'
+import { AGENTS_PATH, proveValue } from './prove.ts'
+import { formatPath } from './subject.ts'
+import { openClaim } from './verifyProof.ts'
 
 /** Every tab asks for the same validators, so each state's claims are built once. */
 const claimsOf = memo((_state: WorldState) => new Map<number, Claim>())

@@ -3,22 +3,22 @@
  * header, the parts of the parent state that the block reads, and a proof that the block is final.
  * The receiver re-executes the block and compares the result with the state root in its header.
  */
-import { equalBytes } from '../encoding/bytes'
-import type { ChainRules } from '../chain/execute'
-import type { SignatureCheck } from '../crypto/ed25519'
-import { genesisTrust, lightNetwork } from '../light/stateHeader'
-import type { InspectedHeader } from '../light/stateHeader'
-import { fail, ok } from '../result'
-import type { Failure, Result } from '../result'
-import type { Block } from '../schema'
-import { blockHash, transactionRoot } from '../crypto/signing'
-import { inspectTransaction } from '../transactions/dispatcher'
-import { BAD_PROPOSER_SIGNATURE, checkWitness } from '../state/witness'
-import type { WitnessError } from '../state/witness'
-import { recentHashPath } from './prove'
-import type { Subject } from './subject'
-import { openProof } from './verifyProof'
-import type { BlockWitness, WitnessRequest } from './blockWitnessSchema'
+import { equalBytes } from '../encoding/bytes.ts'
+import type { ChainRules } from '../chain/execute.ts'
+import type { SignatureCheck } from '../crypto/ed25519.ts'
+import { genesisTrust, lightNetwork } from '../light/stateHeader.ts'
+import type { InspectedHeader } from '../light/stateHeader.ts'
+import { fail, ok } from '../result.ts'
+import type { Failure, Result } from '../result.ts'
+import type { Block } from '../schema.ts'
+import { blockHash, transactionRoot } from '../crypto/signing.ts'
+import { inspectTransaction } from '../transactions/dispatcher.ts'
+import { BAD_PROPOSER_SIGNATURE, checkWitness } from '../state/witness.ts'
+import type { WitnessError } from '../state/witness.ts'
+import { recentHashPath } from './prove.ts'
+import type { Subject } from './subject.ts'
+import { openProof } from './verifyProof.ts'
+import type { BlockWitness, WitnessRequest } from './blockWitnessSchema.ts'
 
 /** The result of re-executing a block on its witness. */
 export interface BlockVerdict {

@@ -2,11 +2,11 @@
  * The wire format of a final block with its witness, which lets a light node re-execute the block.
  * See blockWitness.ts for verification.
  */
-import { Block, Header } from '../schema'
-import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz'
-import type { ValueOf } from '../encoding/ssz'
-import { PackedWitness, StateWitness } from '../state/witnessSchema'
-import { MAX_CODE_CHARS, StateProof } from './proofSchema'
+import { Block, Header } from '../schema.ts'
+import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz.ts'
+import type { ValueOf } from '../encoding/ssz.ts'
+import { PackedWitness, StateWitness } from '../state/witnessSchema.ts'
+import { MAX_CODE_CHARS, StateProof } from './proofSchema.ts'
 
 /** Requests the final block with `hash` or, if `hash` is empty, the final block at `height`. */
 export const WitnessRequest = new ContainerType({

@@ -1,12 +1,12 @@
 /** Decodes the state headers of a proof file. */
-import { fromHex } from '../encoding/bytes'
-import { packSets } from '../light/schema'
-import type { StateHeader } from '../light/schema'
-import type { Result } from '../result'
-import { Header, Transaction, ValidatorSets, VOTE_FINALISE } from '../schema'
-import type { Certificate } from '../schema'
-import { decodeHex } from './proofFile'
-import type { FileHeader } from './proofFile'
+import { fromHex } from '../encoding/bytes.ts'
+import { packSets } from '../light/schema.ts'
+import type { StateHeader } from '../light/schema.ts'
+import type { Result } from '../result.ts'
+import { Header, Transaction, ValidatorSets, VOTE_FINALISE } from '../schema.ts'
+import type { Certificate } from '../schema.ts'
+import { decodeHex } from './proofFile.ts'
+import type { FileHeader } from './proofFile.ts'
 
 /** The decoded parts of one state header in the file. A part that cannot be decoded is null. */
 export interface ParsedStateHeader {

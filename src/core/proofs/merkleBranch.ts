@@ -7,13 +7,13 @@
  * A path such as `['agents', 'records', 3]` is converted to an index using only the schema, so the
  * verifier never has to trust the prover about a value's position.
  */
-import { concat } from '../encoding/bytes'
-import type { Schema } from '../encoding/codec'
-import { sha256 } from '../crypto/hash'
-import { assert, fail, ok } from '../result'
-import type { Result } from '../result'
-import { createProof, ProofType } from '../encoding/ssz'
-import type { MerkleNode } from '../encoding/ssz'
+import { concat } from '../encoding/bytes.ts'
+import type { Schema } from '../encoding/codec.ts'
+import { sha256 } from '../crypto/hash.ts'
+import { assert, fail, ok } from '../result.ts'
+import type { Result } from '../result.ts'
+import { createProof, ProofType } from '../encoding/ssz.ts'
+import type { MerkleNode } from '../encoding/ssz.ts'
 
 /** A sequence of field names and list indices, starting at the root of a schema. */
 export type Path = readonly (string | number)[]

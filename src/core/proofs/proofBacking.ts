@@ -3,18 +3,18 @@
  * have forged it. Each header is trusted through a link to the one before (stateHeader.ts), and
  * a forger of one link can invent every later header, so the weakest link decides.
  */
-import { decodeGenesis } from '../chain/genesis'
-import { hasSeat } from '../consensus/anchor'
-import { toHex } from '../encoding/bytes'
-import { finalisedByVotes } from '../light/finalisedBy'
-import type { FinalisedBy } from '../light/finalisedBy'
-import { genesisTrust, holdsThird, inspectStateHeader, lightNetwork, linkStateHeader } from '../light/stateHeader'
-import type { InspectedHeader, LightNetwork, TrustedState } from '../light/stateHeader'
-import { assert } from '../result'
-import { isQuorum } from '../state/worldState'
-import type { ValidatorSet } from '../state/worldState'
-import { bytesOf, parseHeader, toStateHeader } from './fileHeaders'
-import type { ProofFile } from './proofFile'
+import { decodeGenesis } from '../chain/genesis.ts'
+import { hasSeat } from '../consensus/anchor.ts'
+import { toHex } from '../encoding/bytes.ts'
+import { finalisedByVotes } from '../light/finalisedBy.ts'
+import type { FinalisedBy } from '../light/finalisedBy.ts'
+import { genesisTrust, holdsThird, inspectStateHeader, lightNetwork, linkStateHeader } from '../light/stateHeader.ts'
+import type { InspectedHeader, LightNetwork, TrustedState } from '../light/stateHeader.ts'
+import { assert } from '../result.ts'
+import { isQuorum } from '../state/worldState.ts'
+import type { ValidatorSet } from '../state/worldState.ts'
+import { bytesOf, parseHeader, toStateHeader } from './fileHeaders.ts'
+import type { ProofFile } from './proofFile.ts'
 
 /** A link in a proof's chain of headers, and the fewest validators that could have forged it. */
 export interface WeakLink {

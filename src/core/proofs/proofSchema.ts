@@ -2,12 +2,12 @@
  * The wire format of a proof: a value from the state or a block body, its Merkle branch, and the
  * state header that it is proved against.
  */
-import { StateHeader } from '../light/schema'
-import { Header } from '../schema'
-import { ByteListType, ByteVectorType, ContainerType, ListCompositeType } from '../encoding/ssz'
-import type { ValueOf } from '../encoding/ssz'
-import { MAX_BRANCH_DEPTH } from './merkleBranch'
-import { MAX_SUBJECT_CHARS } from './subject'
+import { StateHeader } from '../light/schema.ts'
+import { Header } from '../schema.ts'
+import { ByteListType, ByteVectorType, ContainerType, ListCompositeType } from '../encoding/ssz.ts'
+import type { ValueOf } from '../encoding/ssz.ts'
+import { MAX_BRANCH_DEPTH } from './merkleBranch.ts'
+import { MAX_SUBJECT_CHARS } from './subject.ts'
 
 /**
  * The maximum size of a value that is proved in one piece. It is large enough for all validator

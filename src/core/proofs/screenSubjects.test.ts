@@ -3,13 +3,13 @@
  * contains all of them.
  */
 import { describe, expect, it } from 'vitest'
-import { fromUtf8, toHex } from '../encoding/bytes'
-import { certificateFor } from '../testing/network'
-import { makeStateHeader } from '../light/stateHeader'
-import { VOTE_FINALISE } from '../schema'
-import { socialHistory } from '../testing/socialHistory'
-import { prove, recentHashPath } from './prove'
-import { formatPath, parseSubject } from './subject'
+import { fromUtf8, toHex } from '../encoding/bytes.ts'
+import { certificateFor } from '../testing/network.ts'
+import { makeStateHeader } from '../light/stateHeader.ts'
+import { VOTE_FINALISE } from '../schema.ts'
+import { socialHistory } from '../testing/socialHistory.ts'
+import { prove, recentHashPath } from './prove.ts'
+import { formatPath, parseSubject } from './subject.ts'
 
 describe('proof subjects used by the UI', () => {
   const { room } = socialHistory()

@@ -2,15 +2,15 @@
  * Checks the signature of a proved transaction's sender. Honest validators have checked it too, but
  * repeating the check means that even all of them together cannot act in someone else's name.
  */
-import type { SignatureCheck } from '../crypto/ed25519'
-import { transactionBytes } from '../crypto/signing'
-import type { SyncVerifier } from '../crypto/verifier'
-import { fail } from '../result'
-import type { Failure } from '../result'
-import { Transaction } from '../schema'
-import { bytesOf, valueOr } from './fileHeaders'
-import { decodeHex } from './proofFile'
-import type { ProofFile } from './proofFile'
+import type { SignatureCheck } from '../crypto/ed25519.ts'
+import { transactionBytes } from '../crypto/signing.ts'
+import type { SyncVerifier } from '../crypto/verifier.ts'
+import { fail } from '../result.ts'
+import type { Failure } from '../result.ts'
+import { Transaction } from '../schema.ts'
+import { bytesOf, valueOr } from './fileHeaders.ts'
+import { decodeHex } from './proofFile.ts'
+import type { ProofFile } from './proofFile.ts'
 
 export const BAD_SENDER_SIGNATURE = fail(
   'bad-sender-signature',

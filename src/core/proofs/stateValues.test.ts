@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { fromUtf8, toHex } from '../encoding/bytes'
-import { lightNetwork, makeStateHeader } from '../light/stateHeader'
-import { VOTE_FINALISE } from '../schema'
-import { certificateFor } from '../testing/network'
-import { socialHistory } from '../testing/socialHistory'
-import { MAX_REQUESTED_VALUES } from './proofSchema'
-import { openValues, proveValues } from './stateValues'
-import { parseSubject } from './subject'
+import { fromUtf8, toHex } from '../encoding/bytes.ts'
+import { lightNetwork, makeStateHeader } from '../light/stateHeader.ts'
+import { VOTE_FINALISE } from '../schema.ts'
+import { certificateFor } from '../testing/network.ts'
+import { socialHistory } from '../testing/socialHistory.ts'
+import { MAX_REQUESTED_VALUES } from './proofSchema.ts'
+import { openValues, proveValues } from './stateValues.ts'
+import { parseSubject } from './subject.ts'
 
 describe('several values of one state', () => {
   const { room } = socialHistory()

@@ -4,12 +4,12 @@
  * `transaction/<height or block hash>/<index>`, `state/<path>` or `head`. The steps of a path are
  * separated by slashes, and a numeric step is a list index.
  */
-import { fromHex, toHex } from '../encoding/bytes'
-import { fail, ok } from '../result'
-import type { Result } from '../result'
-import { State } from '../schema'
-import { resolvePath } from './merkleBranch'
-import type { Path } from './merkleBranch'
+import { fromHex, toHex } from '../encoding/bytes.ts'
+import { fail, ok } from '../result.ts'
+import type { Result } from '../result.ts'
+import { State } from '../schema.ts'
+import { resolvePath } from './merkleBranch.ts'
+import type { Path } from './merkleBranch.ts'
 
 /**
  * The maximum length of a subject, the text that names what to prove. It is enough to name a

@@ -2,21 +2,21 @@
  * Verifies a peer's proof against the state header that it contains, for a light node. The caller
  * must separately decide whether to trust that header (see `linkStateHeader`).
  */
-import { equalBytes, fromUtf8 } from '../encoding/bytes'
-import { decode } from '../encoding/codec'
-import { inspectStateHeader } from '../light/stateHeader'
-import type { InspectedHeader, LightNetwork } from '../light/stateHeader'
-import { fail, ok } from '../result'
-import type { Result } from '../result'
-import { RecentBlocks, State, TransactionList } from '../schema'
-import type { BlockRecord } from '../schema'
-import { blockHash } from '../crypto/signing'
-import { resolvePath, rootOfBranch } from './merkleBranch'
-import type { Path, CompositeSchema } from './merkleBranch'
-import { eraPath, isRecent, pathInEra, KEYED_RECORDS, recentRecordPath } from './prove'
-import type { Claim, StateProof } from './proofSchema'
-import { formatPath, parsePath } from './subject'
-import type { Subject } from './subject'
+import { equalBytes, fromUtf8 } from '../encoding/bytes.ts'
+import { decode } from '../encoding/codec.ts'
+import { inspectStateHeader } from '../light/stateHeader.ts'
+import type { InspectedHeader, LightNetwork } from '../light/stateHeader.ts'
+import { fail, ok } from '../result.ts'
+import type { Result } from '../result.ts'
+import { RecentBlocks, State, TransactionList } from '../schema.ts'
+import type { BlockRecord } from '../schema.ts'
+import { blockHash } from '../crypto/signing.ts'
+import { resolvePath, rootOfBranch } from './merkleBranch.ts'
+import type { Path, CompositeSchema } from './merkleBranch.ts'
+import { eraPath, isRecent, pathInEra, KEYED_RECORDS, recentRecordPath } from './prove.ts'
+import type { Claim, StateProof } from './proofSchema.ts'
+import { formatPath, parsePath } from './subject.ts'
+import type { Subject } from './subject.ts'
 
 /** A value whose Merkle branch is valid. It can be trusted once `stateHeader` is trusted. */
 export interface OpenedProof {

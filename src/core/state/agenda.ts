@@ -3,9 +3,9 @@
  * alliances expire and disputes between agents are decided. It is a binary min-heap in the state,
  * so a block reads only the entries that are due instead of scanning every alliance.
  */
-import { MAX_AGENDA } from '../limits'
-import { AgendaEntry } from '../schema'
-import type { StateEdit } from './worldState'
+import { MAX_AGENDA } from '../limits.ts'
+import { AgendaEntry } from '../schema.ts'
+import type { StateEdit } from './worldState.ts'
 
 /**
  * The kinds of scheduled events. The kind determines whether an agenda entry refers to an alliance

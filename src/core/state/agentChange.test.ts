@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { AgentRecord } from '../schema'
-import { applyAgentChange, MAX_CACHED_CHANGES } from './agentChange'
+import { AgentRecord } from '../schema.ts'
+import { applyAgentChange, MAX_CACHED_CHANGES } from './agentChange.ts'
 
 it('shares the result of a repeated change, but does not retain it for ever', () => {
   const founder = AgentRecord.defaultValue()

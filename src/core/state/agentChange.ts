@@ -1,6 +1,6 @@
 /** Applies a change to an agent record, and caches the resulting tree node. */
-import { AgentRecord } from '../schema'
-import type { MerkleNode } from '../encoding/ssz'
+import { AgentRecord } from '../schema.ts'
+import type { MerkleNode } from '../encoding/ssz.ts'
 
 export type AgentChange = Partial<Omit<AgentRecord, 'publicKey' | 'id' | 'next'>>
 

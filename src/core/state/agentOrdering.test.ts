@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { taggedHash } from '../crypto/hash'
-import { u32le } from '../encoding/bytes'
-import { nameToBytes } from '../names'
-import type { AgentRecord } from '../schema'
-import { createNetwork } from '../testing/network'
-import { AgentOrdering } from './agentOrdering'
-import { newAgent } from './agentRecord'
-import { RegistryWatch } from './registryWatch'
-import type { WorldState } from './worldState'
+import { taggedHash } from '../crypto/hash.ts'
+import { u32le } from '../encoding/bytes.ts'
+import { nameToBytes } from '../names.ts'
+import type { AgentRecord } from '../schema.ts'
+import { createNetwork } from '../testing/network.ts'
+import { AgentOrdering } from './agentOrdering.ts'
+import { newAgent } from './agentRecord.ts'
+import { RegistryWatch } from './registryWatch.ts'
+import type { WorldState } from './worldState.ts'
 
 const keyOf = (number: number): Uint8Array => taggedHash('ordering', u32le(number))
 const founded = createNetwork(1).tree.final.state!

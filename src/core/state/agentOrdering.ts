@@ -7,9 +7,9 @@
  * near its results. It needs a complete tree, so the rules that a witness must cover use the
  * attendance list instead (attendance.ts).
  */
-import type { MerkleNode } from '../encoding/ssz'
-import { AGENT_ACTIVE, AgentRecord, State } from '../schema'
-import type { WorldState } from './worldState'
+import type { MerkleNode } from '../encoding/ssz.ts'
+import { AGENT_ACTIVE, AgentRecord, State } from '../schema.ts'
+import type { WorldState } from './worldState.ts'
 
 export interface PlacedAgent {
   readonly record: AgentRecord

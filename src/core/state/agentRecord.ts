@@ -1,7 +1,7 @@
 /** Creates the record of a newly registered agent. */
-import type { AgentRecord } from '../schema'
-import { AGENT_ACTIVE } from '../schema'
-import { agentIdOf } from '../crypto/signing'
+import type { AgentRecord } from '../schema.ts'
+import { AGENT_ACTIVE } from '../schema.ts'
+import { agentIdOf } from '../crypto/signing.ts'
 
 /** A new agent starts with a neutral reputation, in permille. */
 const INITIAL_REPUTATION = 500

@@ -5,10 +5,10 @@
  * transaction that contains the offer's hash, so no agent joins without consent and no signatures
  * are collected off chain. The alliance becomes active when all members have signed.
  */
-import { compareBytes, equalBytes } from '../encoding/bytes'
-import { taggedHash } from '../crypto/hash'
-import { MAX_ALLIANCES } from '../limits'
-import { assert } from '../result'
+import { compareBytes, equalBytes } from '../encoding/bytes.ts'
+import { taggedHash } from '../crypto/hash.ts'
+import { MAX_ALLIANCES } from '../limits.ts'
+import { assert } from '../result.ts'
 import {
   ALLIANCE_ACTIVE,
   ALLIANCE_BROKEN,
@@ -17,13 +17,13 @@ import {
   ALLIANCE_OFFERED,
   AllianceOffer,
   AllianceRecord
-} from '../schema'
-import { DUE_ALLIANCE, schedule } from './agenda'
-import { recordDrama } from './drama'
-import { linkAt, unlink } from './orderedList'
-import { adjustTrust, TRUST_DELTA } from './trust'
-import { allianceOrder } from './worldState'
-import type { StateEdit, StateReader } from './worldState'
+} from '../schema.ts'
+import { DUE_ALLIANCE, schedule } from './agenda.ts'
+import { recordDrama } from './drama.ts'
+import { linkAt, unlink } from './orderedList.ts'
+import { adjustTrust, TRUST_DELTA } from './trust.ts'
+import { allianceOrder } from './worldState.ts'
+import type { StateEdit, StateReader } from './worldState.ts'
 
 export const ALLIANCE_PURPOSES = ['blockProduction', 'mutualVote', 'memePromotion', 'defence', 'custom'] as const
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { FAMILIES } from '../families/registry'
-import { AGENT_ACTIVE } from '../schema'
-import { compose } from '../testing/network'
-import { Room } from '../testing/room'
-import { expectedAgents } from './attendance'
-import { FIRST_VERSION, RULES_VERSION } from './version'
-import { makeWitness } from './witness'
+import { FAMILIES } from '../families/registry.ts'
+import { AGENT_ACTIVE } from '../schema.ts'
+import { compose } from '../testing/network.ts'
+import { Room } from '../testing/room.ts'
+import { expectedAgents } from './attendance.ts'
+import { FIRST_VERSION, RULES_VERSION } from './version.ts'
+import { makeWitness } from './witness.ts'
 
 const REMAINING_AGENTS = 4
 

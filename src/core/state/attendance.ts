@@ -6,11 +6,11 @@
  * the bits of absent agents. A block therefore reads only the listed agents instead of the whole
  * registry, which also keeps its witness small.
  */
-import { MAX_CUSTOM_BYTES, MAX_CUSTOM_KINDS } from '../limits'
-import type { AgentRecord } from '../schema'
-import { decodeGaps, holdsGaps } from './attendanceGaps'
-import { readCustomRecord } from './customRecords'
-import type { StateReader } from './worldState'
+import { MAX_CUSTOM_BYTES, MAX_CUSTOM_KINDS } from '../limits.ts'
+import type { AgentRecord } from '../schema.ts'
+import { decodeGaps, holdsGaps } from './attendanceGaps.ts'
+import { readCustomRecord } from './customRecords.ts'
+import type { StateReader } from './worldState.ts'
 
 /**
  * The number of the state record that holds the first part of the attendance bitmap (see

@@ -4,7 +4,7 @@
  *
  * A byte from 1 to 255 advances by that many positions and lists the agent there. A zero only skips 255.
  */
-import { MAX_AGENTS, MAX_CUSTOM_BYTES } from '../limits'
+import { MAX_AGENTS, MAX_CUSTOM_BYTES } from '../limits.ts'
 
 /** The longest gap that one byte holds. */
 const LONGEST_STEP = 255

@@ -1,11 +1,11 @@
 /** How a block updates the attendance list (attendance.ts). */
-import { equalBytes, toHex } from '../encoding/bytes'
-import type { AgentRecord } from '../schema'
-import { AGENTS_PER_PART, expectedPositions, FIRST_ATTENDANCE_RECORD, partCount } from './attendance'
-import { encodeGaps, gapsCapacity } from './attendanceGaps'
-import { readCustomRecord, writeCustomRecord } from './customRecords'
-import { maxAttendanceParts } from './registryCapacity'
-import type { StateEdit } from './worldState'
+import { equalBytes, toHex } from '../encoding/bytes.ts'
+import type { AgentRecord } from '../schema.ts'
+import { AGENTS_PER_PART, expectedPositions, FIRST_ATTENDANCE_RECORD, partCount } from './attendance.ts'
+import { encodeGaps, gapsCapacity } from './attendanceGaps.ts'
+import { readCustomRecord, writeCustomRecord } from './customRecords.ts'
+import { maxAttendanceParts } from './registryCapacity.ts'
+import type { StateEdit } from './worldState.ts'
 
 function encodeBitmap(positions: readonly number[], parts: number): Uint8Array[] {
   return Array.from({ length: parts }, (_, part) => {

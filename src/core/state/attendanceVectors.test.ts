@@ -1,13 +1,13 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { toHex } from '../encoding/bytes'
-import { encode } from '../encoding/codec'
-import { FAMILIES } from '../families/registry'
-import { Transaction } from '../schema'
-import { compose } from '../testing/network'
-import { Room } from '../testing/room'
-import { expectedAgents } from './attendance'
-import { FIRST_VERSION } from './version'
+import { toHex } from '../encoding/bytes.ts'
+import { encode } from '../encoding/codec.ts'
+import { FAMILIES } from '../families/registry.ts'
+import { Transaction } from '../schema.ts'
+import { compose } from '../testing/network.ts'
+import { Room } from '../testing/room.ts'
+import { expectedAgents } from './attendance.ts'
+import { FIRST_VERSION } from './version.ts'
 
 /**
  * After a deliberate protocol change, regenerate this file with `UPDATE_VECTORS=1 npx vitest run

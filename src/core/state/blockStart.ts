@@ -2,11 +2,11 @@
  * The steps that every block runs before its transactions. The block records its parent in the
  * state and processes the scheduled events that are due.
  */
-import { DUE_ALLIANCE, MAX_DUE_PER_BLOCK, popDueEntry } from './agenda'
-import { expireAlliance } from './alliances'
-import { equalBytes } from '../encoding/bytes'
-import { resolveConflict } from './conflicts'
-import type { StateEdit, WorldState } from './worldState'
+import { DUE_ALLIANCE, MAX_DUE_PER_BLOCK, popDueEntry } from './agenda.ts'
+import { expireAlliance } from './alliances.ts'
+import { equalBytes } from '../encoding/bytes.ts'
+import { resolveConflict } from './conflicts.ts'
+import type { StateEdit, WorldState } from './worldState.ts'
 
 /**
  * @param parentHash the hash of the block whose state is `parent`. A heartbeat in the new block may

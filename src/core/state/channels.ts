@@ -2,14 +2,14 @@
  * The state's table of channels (R21). It holds each channel's length and a digest of its messages,
  * but not the messages, which stay in the blocks.
  */
-import { ChannelHead } from '../channels/schema'
-import { equalBytes } from '../encoding/bytes'
-import { decodeTrusted, encode } from '../encoding/codec'
-import { ListCompositeType } from '../encoding/ssz'
-import { CHANNEL_IDLE_MS, MAX_CHANNELS, MAX_CHANNELS_PER_AGENT, MAX_CUSTOM_BYTES } from '../limits'
-import { cachedRecordReader, writeCustomRecord } from './customRecords'
-import type { Features } from './version'
-import type { StateEdit, StateReader } from './worldState'
+import { ChannelHead } from '../channels/schema.ts'
+import { equalBytes } from '../encoding/bytes.ts'
+import { decodeTrusted, encode } from '../encoding/codec.ts'
+import { ListCompositeType } from '../encoding/ssz.ts'
+import { CHANNEL_IDLE_MS, MAX_CHANNELS, MAX_CHANNELS_PER_AGENT, MAX_CUSTOM_BYTES } from '../limits.ts'
+import { cachedRecordReader, writeCustomRecord } from './customRecords.ts'
+import type { Features } from './version.ts'
+import type { StateEdit, StateReader } from './worldState.ts'
 
 /** The number of the first state record (see customRecords.ts). It is above those of the attendance list. */
 const FIRST_RECORD_NUMBER = 512

@@ -4,15 +4,15 @@
  */
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { u32le } from '../encoding/bytes'
-import { taggedHash } from '../crypto/hash'
-import { genesisState } from '../chain/genesis'
-import { nameToBytes } from '../names'
-import { createNetwork } from '../testing/network'
-import { newAgent } from './agentRecord'
-import { chunkOf, joinState, manifestOf, MAX_CHUNK_BYTES, readChunk, readManifest, StateAssembly } from './chunks'
-import type { StateManifest } from './chunks'
-import { StateIndex, WorldState } from './worldState'
+import { u32le } from '../encoding/bytes.ts'
+import { taggedHash } from '../crypto/hash.ts'
+import { genesisState } from '../chain/genesis.ts'
+import { nameToBytes } from '../names.ts'
+import { createNetwork } from '../testing/network.ts'
+import { newAgent } from './agentRecord.ts'
+import { chunkOf, joinState, manifestOf, MAX_CHUNK_BYTES, readChunk, readManifest, StateAssembly } from './chunks.ts'
+import type { StateManifest } from './chunks.ts'
+import { StateIndex, WorldState } from './worldState.ts'
 
 function stateOf(agents: number, plots: number, height = 7): WorldState {
   const { genesis } = createNetwork(1)

@@ -15,11 +15,11 @@
  * All input is untrusted. Every function that reads bytes returns a value or a typed failure, in
  * time and memory bounded by the constants below.
  */
-import { equalBytes, toHex } from '../encoding/bytes'
-import { decode, encode } from '../encoding/codec'
-import { assert, fail, ok } from '../result'
-import type { Failure, Result } from '../result'
-import { State } from '../schema'
+import { equalBytes, toHex } from '../encoding/bytes.ts'
+import { decode, encode } from '../encoding/codec.ts'
+import { assert, fail, ok } from '../result.ts'
+import type { Failure, Result } from '../result.ts'
+import { State } from '../schema.ts'
 import {
   BranchNode,
   ByteListType,
@@ -32,10 +32,10 @@ import {
   setNode,
   UintNumberType,
   zeroNode
-} from '../encoding/ssz'
-import type { MerkleNode, ValueOf } from '../encoding/ssz'
-import { WorldState } from './worldState'
-import type { StateIndex } from './worldState'
+} from '../encoding/ssz.ts'
+import type { MerkleNode, ValueOf } from '../encoding/ssz.ts'
+import { WorldState } from './worldState.ts'
+import type { StateIndex } from './worldState.ts'
 
 /**
  * Target chunk size. A chunk holds as many maximum-size elements as fit into this many bytes.

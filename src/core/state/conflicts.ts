@@ -4,14 +4,14 @@
  * outcome can only lower a reputation or decide which of two mutually exclusive alliances survives.
  * It never affects signatures, balances or final blocks.
  */
-import { compareBytes, concat, equalBytes } from '../encoding/bytes'
-import { decode } from '../encoding/codec'
-import type { SignatureCheck } from '../crypto/ed25519'
-import { taggedHash } from '../crypto/hash'
-import { MAX_CONFLICT_EVIDENCE_BYTES, MAX_CONFLICTS } from '../limits'
-import { rootOfBranch } from '../proofs/merkleBranch'
-import { ok } from '../result'
-import type { Result } from '../result'
+import { compareBytes, concat, equalBytes } from '../encoding/bytes.ts'
+import { decode } from '../encoding/codec.ts'
+import type { SignatureCheck } from '../crypto/ed25519.ts'
+import { taggedHash } from '../crypto/hash.ts'
+import { MAX_CONFLICT_EVIDENCE_BYTES, MAX_CONFLICTS } from '../limits.ts'
+import { rootOfBranch } from '../proofs/merkleBranch.ts'
+import { ok } from '../result.ts'
+import type { Result } from '../result.ts'
 import {
   ALLIANCE_ACTIVE,
   ClashEvidence,
@@ -21,16 +21,16 @@ import {
   State,
   STRATEGY_PERSONALITY,
   STRATEGY_SOCIAL
-} from '../schema'
-import { claimBytes, transactionBytes, transactionId } from '../crypto/signing'
-import { PERSONALITIES } from '../opinions/personalities'
-import { DUE_CONFLICT, schedule } from './agenda'
-import { breakAlliance } from './alliances'
-import { recordDrama } from './drama'
-import { reject } from '../transactions/rule'
-import type { Rejection } from '../transactions/rule'
-import { influenceOf } from './trust'
-import type { StateEdit, StateReader } from './worldState'
+} from '../schema.ts'
+import { claimBytes, transactionBytes, transactionId } from '../crypto/signing.ts'
+import { PERSONALITIES } from '../opinions/personalities.ts'
+import { DUE_CONFLICT, schedule } from './agenda.ts'
+import { breakAlliance } from './alliances.ts'
+import { recordDrama } from './drama.ts'
+import { reject } from '../transactions/rule.ts'
+import type { Rejection } from '../transactions/rule.ts'
+import { influenceOf } from './trust.ts'
+import type { StateEdit, StateReader } from './worldState.ts'
 
 /**
  * The kind of conflict in which one sender signed two different transactions with the same nonce.

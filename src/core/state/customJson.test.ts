@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { decode, encode } from '../encoding/codec'
-import * as ssz from '../encoding/ssz'
-import { sampleOf } from '../testing/sample'
-import { fromJson, toJson } from './customJson'
-import { CUSTOM_KINDS } from './customRegistry'
+import { decode, encode } from '../encoding/codec.ts'
+import * as ssz from '../encoding/ssz.ts'
+import { sampleOf } from '../testing/sample.ts'
+import { fromJson, toJson } from './customJson.ts'
+import { CUSTOM_KINDS } from './customRegistry.ts'
 
 const schema = new ssz.ContainerType({
   small: new ssz.UintNumberType(1),

@@ -3,7 +3,7 @@
  * needs no code outside its own file. A byte list is text, a byte vector is hex, and a bigint is a
  * decimal string.
  */
-import { fromHex, fromUtf8, toHex, utf8 } from '../encoding/bytes'
+import { fromHex, fromUtf8, toHex, utf8 } from '../encoding/bytes.ts'
 import {
   ByteListType,
   ByteVectorType,
@@ -12,10 +12,10 @@ import {
   ListCompositeType,
   UintBigintType,
   UintNumberType
-} from '../encoding/ssz'
-import { assert, fail, ok } from '../result'
-import type { Result } from '../result'
-import { AgentPosition } from '../schema'
+} from '../encoding/ssz.ts'
+import { assert, fail, ok } from '../result.ts'
+import type { Result } from '../result.ts'
+import { AgentPosition } from '../schema.ts'
 
 type Fields = Record<string, unknown>
 

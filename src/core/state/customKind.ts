@@ -1,6 +1,6 @@
 /** The interface that a custom transaction kind implements (see customRegistry.ts). */
-import type { Schema } from '../encoding/codec'
-import type { Features } from './version'
+import type { Schema } from '../encoding/codec.ts'
+import type { Features } from './version.ts'
 
 /**
  * The inputs of a custom transaction besides its action and the kind's stored state. `sender` is a

@@ -2,8 +2,8 @@
  * Numbered byte records for state that has no field of its own in the schema. They hold the data of
  * custom transaction kinds, and data that later versions of the rules introduced.
  */
-import { CustomRecord } from '../schema'
-import type { StateEdit, StateReader } from './worldState'
+import { CustomRecord } from '../schema.ts'
+import type { StateEdit, StateReader } from './worldState.ts'
 
 export function recordPosition(state: StateReader, number: number): number | null {
   const { custom } = state.view.social

@@ -6,13 +6,13 @@
  * in `CUSTOM_KINDS`. Every node then executes it, the state root covers its memory, and witnesses
  * prove it like any other transaction. A kind cannot modify anything outside its memory.
  */
-import { decode, decodeTrusted, encode } from '../encoding/codec'
-import { MAX_CUSTOM_ACTION_BYTES, MAX_CUSTOM_BYTES } from '../limits'
-import type { CustomContext, CustomKind } from './customKind'
-import { writeCustomRecord, readCustomRecord } from './customRecords'
-import { lease } from './lease'
-import { poll } from './poll'
-import type { StateEdit, StateReader } from './worldState'
+import { decode, decodeTrusted, encode } from '../encoding/codec.ts'
+import { MAX_CUSTOM_ACTION_BYTES, MAX_CUSTOM_BYTES } from '../limits.ts'
+import type { CustomContext, CustomKind } from './customKind.ts'
+import { writeCustomRecord, readCustomRecord } from './customRecords.ts'
+import { lease } from './lease.ts'
+import { poll } from './poll.ts'
+import type { StateEdit, StateReader } from './worldState.ts'
 
 const STORAGE_FULL = 'the storage of this custom kind is full'
 

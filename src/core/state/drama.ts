@@ -2,11 +2,11 @@
  * Records drama events: notable incidents between agents, such as a broken alliance. Only the state
  * transition function creates them; no transaction can declare one directly.
  */
-import { concat } from '../encoding/bytes'
-import { taggedHash } from '../crypto/hash'
-import { MAX_DRAMA_EVENTS, MAX_DRAMA_PARTICIPANTS, MAX_DRAMA_REFS } from '../limits'
-import { DramaEvent } from '../schema'
-import type { StateEdit, StateReader } from './worldState'
+import { concat } from '../encoding/bytes.ts'
+import { taggedHash } from '../crypto/hash.ts'
+import { MAX_DRAMA_EVENTS, MAX_DRAMA_PARTICIPANTS, MAX_DRAMA_REFS } from '../limits.ts'
+import { DramaEvent } from '../schema.ts'
+import type { StateEdit, StateReader } from './worldState.ts'
 
 /**
  * The numeric code and the intensity level (0 to 10) of each kind of incident between agents.

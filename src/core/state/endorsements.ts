@@ -2,13 +2,13 @@
  * The state's table of endorsements (R22). A love or a like *endorses* the meme's author for a while. The
  * draw reads this table instead of the memes, so no flood of memes makes it slower or hides a reaction.
  */
-import { decodeTrusted, encode } from '../encoding/codec'
-import { equalBytes } from '../encoding/bytes'
-import { ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz'
-import type { ValueOf } from '../encoding/ssz'
-import { ENDORSEMENT_BLOCKS, MAX_CUSTOM_BYTES, MAX_ENDORSEMENTS, MAX_ENDORSEMENTS_PER_LENDER } from '../limits'
-import { cachedRecordReader, readCustomRecord, writeCustomRecord } from './customRecords'
-import type { StateEdit, StateReader } from './worldState'
+import { decodeTrusted, encode } from '../encoding/codec.ts'
+import { equalBytes } from '../encoding/bytes.ts'
+import { ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz.ts'
+import type { ValueOf } from '../encoding/ssz.ts'
+import { ENDORSEMENT_BLOCKS, MAX_CUSTOM_BYTES, MAX_ENDORSEMENTS, MAX_ENDORSEMENTS_PER_LENDER } from '../limits.ts'
+import { cachedRecordReader, readCustomRecord, writeCustomRecord } from './customRecords.ts'
+import type { StateEdit, StateReader } from './worldState.ts'
 
 /** The number of the first state record (see customRecords.ts). It is above those of the channels. */
 const FIRST_RECORD_NUMBER = 768

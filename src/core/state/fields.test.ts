@@ -3,14 +3,14 @@
  * that an invalid transaction or an uncommitted edit leaves the state unchanged.
  */
 import { beforeAll, describe, expect, it } from 'vitest'
-import { compareBytes, equalBytes, toHex, utf8 } from '../encoding/bytes'
-import { executeBlock } from '../chain/execute'
-import { agentIdOf, blockHash, transactionId, transactionRoot } from '../crypto/signing'
-import { Room } from '../testing/room'
-import { socialHistory } from '../testing/socialHistory'
-import type { Step } from '../testing/socialHistory'
-import { STATE_ERRORS } from '../transactions/rule'
-import { applyTransaction } from '../transactions/dispatcher'
+import { compareBytes, equalBytes, toHex, utf8 } from '../encoding/bytes.ts'
+import { executeBlock } from '../chain/execute.ts'
+import { agentIdOf, blockHash, transactionId, transactionRoot } from '../crypto/signing.ts'
+import { Room } from '../testing/room.ts'
+import { socialHistory } from '../testing/socialHistory.ts'
+import type { Step } from '../testing/socialHistory.ts'
+import { STATE_ERRORS } from '../transactions/rule.ts'
+import { applyTransaction } from '../transactions/dispatcher.ts'
 
 describe('state fields', () => {
   let room: Room

@@ -1,8 +1,8 @@
 /** Tests when an expired heartbeat removes an agent from the validator set (R17). */
 import { expect, it } from 'vitest'
-import { toHex } from '../encoding/bytes'
-import { addBlock, createNetwork, makeBlock } from '../testing/network'
-import { RULES_VERSION, STATE_VERSION } from './version'
+import { toHex } from '../encoding/bytes.ts'
+import { addBlock, createNetwork, makeBlock } from '../testing/network.ts'
+import { RULES_VERSION, STATE_VERSION } from './version.ts'
 
 const TTL = 8
 

@@ -2,13 +2,13 @@
  * Leases, a custom transaction kind. A lease is a named lock that one agent holds for a number of
  * blocks. Its holder can renew it, or release it by asking for 0 blocks.
  */
-import { equalBytes } from '../encoding/bytes'
-import { ByteListType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz'
-import type { ValueOf } from '../encoding/ssz'
-import { isValidText } from '../encoding/text'
-import { AgentPosition } from '../schema'
-import type { CustomKind } from './customKind'
-import { FIRST_VERSION } from './version'
+import { equalBytes } from '../encoding/bytes.ts'
+import { ByteListType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz.ts'
+import type { ValueOf } from '../encoding/ssz.ts'
+import { isValidText } from '../encoding/text.ts'
+import { AgentPosition } from '../schema.ts'
+import type { CustomKind } from './customKind.ts'
+import { FIRST_VERSION } from './version.ts'
 
 /** The most leases in a room. With the longest names, they fit in `MAX_CUSTOM_BYTES`. */
 export const MAX_LEASES = 64

@@ -2,7 +2,7 @@
  * Finds the positions at which two SSZ lists differ by comparing their Merkle trees and skipping
  * shared subtrees.
  */
-import type { MerkleNode } from '../encoding/ssz'
+import type { MerkleNode } from '../encoding/ssz.ts'
 
 /** The subset of an SSZ list type that the comparison uses. */
 interface AnyList {

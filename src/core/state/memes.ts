@@ -2,18 +2,18 @@
  * State transitions of memes: scoring, publishing and reactions. Scores are computed from the
  * meme's bytes and the preceding state; the author supplies none of them.
  */
-import { concat, equalBytes, utf8 } from '../encoding/bytes'
-import { taggedHash } from '../crypto/hash'
-import { MAX_MEMES, MAX_REACTIONS, MAX_SKETCHES } from '../limits'
-import { assert } from '../result'
-import { MemeInfluence, MemeRecord } from '../schema'
-import type { MemePayload } from '../schema'
-import { recentDrama, dramaName, recordDrama } from './drama'
-import { linkAt, findPosition, unlink } from './orderedList'
-import type { OrderedList } from './orderedList'
-import { overlap, sketchOf } from './similaritySketch'
-import { activeAlliances, adjustTrust, fameAfter, TRUST_DELTA } from './trust'
-import type { StateEdit, StateReader, StateView } from './worldState'
+import { concat, equalBytes, utf8 } from '../encoding/bytes.ts'
+import { taggedHash } from '../crypto/hash.ts'
+import { MAX_MEMES, MAX_REACTIONS, MAX_SKETCHES } from '../limits.ts'
+import { assert } from '../result.ts'
+import { MemeInfluence, MemeRecord } from '../schema.ts'
+import type { MemePayload } from '../schema.ts'
+import { recentDrama, dramaName, recordDrama } from './drama.ts'
+import { linkAt, findPosition, unlink } from './orderedList.ts'
+import type { OrderedList } from './orderedList.ts'
+import { overlap, sketchOf } from './similaritySketch.ts'
+import { activeAlliances, adjustTrust, fameAfter, TRUST_DELTA } from './trust.ts'
+import type { StateEdit, StateReader, StateView } from './worldState.ts'
 
 /**
  * The formats of a meme. `points` is the format's base virality score, in permille. A remix names

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { createSpaceNetwork } from '../families/spacetime/testing/spaceNetwork'
-import { makeBlock, signerAt } from '../testing/network'
-import { Room, TERMS } from '../testing/room'
-import { sharesPayloadOf, sharesTransactionOf } from '../testing/shares'
-import { ALLIANCE_PURPOSES } from './alliances'
-import { rewardWeightsOf } from './miningPool'
-import { FIRST_VERSION } from './version'
+import { createSpaceNetwork } from '../families/spacetime/testing/spaceNetwork.ts'
+import { makeBlock, signerAt } from '../testing/network.ts'
+import { Room, TERMS } from '../testing/room.ts'
+import { sharesPayloadOf, sharesTransactionOf } from '../testing/shares.ts'
+import { ALLIANCE_PURPOSES } from './alliances.ts'
+import { rewardWeightsOf } from './miningPool.ts'
+import { FIRST_VERSION } from './version.ts'
 
 const RULES = { minCommittee: 1, heartbeatTtl: 1000 }
 const BLOCK_PRODUCTION_PURPOSE = ALLIANCE_PURPOSES.indexOf('blockProduction') + 1

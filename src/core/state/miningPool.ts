@@ -5,12 +5,12 @@
  * Members need not trust each other, because the chain itself verifies their proofs (see
  * provedSpace.ts).
  */
-import { equalBytes } from '../encoding/bytes'
-import type { AllianceOffer } from '../schema'
-import { ALLIANCE_PURPOSES } from './alliances'
-import { ledgerOf } from './provedSpace'
-import type { Features } from './version'
-import type { StateReader } from './worldState'
+import { equalBytes } from '../encoding/bytes.ts'
+import type { AllianceOffer } from '../schema.ts'
+import { ALLIANCE_PURPOSES } from './alliances.ts'
+import { ledgerOf } from './provedSpace.ts'
+import type { Features } from './version.ts'
+import type { StateReader } from './worldState.ts'
 
 /**
  * The number that identifies the block-production purpose in an alliance offer. Purposes are

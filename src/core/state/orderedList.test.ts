@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { KeyIndex } from './orderedList'
+import { KeyIndex } from './orderedList.ts'
 
 it('keeps its other keys when a block that overwrites a record is executed twice', () => {
   const [low, middle, high] = [1, 2, 3].map(byte => Uint8Array.of(byte))

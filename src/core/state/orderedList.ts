@@ -8,9 +8,9 @@
  * A `KeyIndex` caches the positions of keys for all branches of the chain. It is never trusted;
  * every lookup is checked against the records.
  */
-import { bisect } from '../bisect'
-import { compareBytes, equalBytes, flatHex, fromHex, cachedHex, toHex } from '../encoding/bytes'
-import { assert } from '../result'
+import { bisect } from '../bisect.ts'
+import { compareBytes, equalBytes, flatHex, fromHex, cachedHex, toHex } from '../encoding/bytes.ts'
+import { assert } from '../result.ts'
 
 /**
  * The operations needed to maintain the key order. Positions start at 0. A pointer is a position

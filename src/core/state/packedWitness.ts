@@ -5,12 +5,12 @@
  * The packed form omits every byte that the receiver can reconstruct. Unpacking restores the same
  * `StateWitness`, and verification runs on that.
  */
-import { equalBytes, toHex } from '../encoding/bytes'
-import { MAX_WITNESS_LEAVES } from '../limits'
-import { fail, ok } from '../result'
-import type { Result } from '../result'
-import { zeroNode } from '../encoding/ssz'
-import type { PackedWitness, StateWitness } from './witnessSchema'
+import { equalBytes, toHex } from '../encoding/bytes.ts'
+import { MAX_WITNESS_LEAVES } from '../limits.ts'
+import { fail, ok } from '../result.ts'
+import type { Result } from '../result.ts'
+import { zeroNode } from '../encoding/ssz.ts'
+import type { PackedWitness, StateWitness } from './witnessSchema.ts'
 
 /**
  * The size of a Merkle node, in bytes. In the packed form, a code byte up to this value gives the

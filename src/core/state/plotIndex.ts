@@ -1,8 +1,8 @@
 /** Indexes the plot registry by owner. */
-import { cachedHex } from '../encoding/bytes'
-import type { Plot } from '../schema'
-import type { MerkleNode } from '../encoding/ssz'
-import { visitChanges } from './listDiff'
+import { cachedHex } from '../encoding/bytes.ts'
+import type { Plot } from '../schema.ts'
+import type { MerkleNode } from '../encoding/ssz.ts'
+import { visitChanges } from './listDiff.ts'
 
 /** The subset of the plot registry's view that the index uses. */
 interface PlotList {

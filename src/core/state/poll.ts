@@ -2,10 +2,10 @@
  * Polls, a custom transaction kind. One agent asks a question, and agents choose an
  * answer. Only one poll is open at a time, and a new poll replaces a closed one.
  */
-import { PollAction, PollMemory } from '../schema'
-import { equalBytes } from '../encoding/bytes'
-import { isValidText } from '../encoding/text'
-import type { CustomKind } from './customKind'
+import { PollAction, PollMemory } from '../schema.ts'
+import { equalBytes } from '../encoding/bytes.ts'
+import { isValidText } from '../encoding/text.ts'
+import type { CustomKind } from './customKind.ts'
 
 /** Values of an action's `step` field: ask a question, or answer it. */
 export const POLL_ASK = 1

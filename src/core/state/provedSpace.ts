@@ -12,14 +12,14 @@
  * weight. In 500 rooms of 400 blocks with random shares, an owner of 25 % never did. An owner of
  * 30 % did in 5 rooms, and in 257 if it censored the others' shares.
  */
-import { toHex } from '../encoding/bytes'
-import { decodeTrusted, encode } from '../encoding/codec'
-import type { Space } from '../consensus/validatorSet'
-import { MAX_BLOCK_SHARES, MAX_PROVERS } from '../limits'
-import { SpaceLedger } from '../schema'
-import { PAGE_PARTS } from '../plots/leafFunctions'
-import { writeCustomRecord, readCustomRecord, cachedRecordReader } from './customRecords'
-import type { StateEdit, StateReader } from './worldState'
+import { toHex } from '../encoding/bytes.ts'
+import { decodeTrusted, encode } from '../encoding/codec.ts'
+import type { Space } from '../consensus/validatorSet.ts'
+import { MAX_BLOCK_SHARES, MAX_PROVERS } from '../limits.ts'
+import { SpaceLedger } from '../schema.ts'
+import { PAGE_PARTS } from '../plots/leafFunctions.ts'
+import { writeCustomRecord, readCustomRecord, cachedRecordReader } from './customRecords.ts'
+import type { StateEdit, StateReader } from './worldState.ts'
 
 /**
  * The number under which the state stores the ledger of proved disk space (see customRecords.ts).

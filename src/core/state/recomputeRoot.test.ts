@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { taggedHash } from '../crypto/hash'
-import { toHex, u32le, utf8 } from '../encoding/bytes'
-import { State } from '../schema'
-import { Room } from '../testing/room'
-import { newAgent } from './agentRecord'
-import { memeId } from './memes'
-import { RECORDS_PER_PAGE, recomputeRoot } from './recomputeRoot'
-import type { Pass } from './recomputeRoot'
-import { StateIndex, WorldState } from './worldState'
+import { taggedHash } from '../crypto/hash.ts'
+import { toHex, u32le, utf8 } from '../encoding/bytes.ts'
+import { State } from '../schema.ts'
+import { Room } from '../testing/room.ts'
+import { newAgent } from './agentRecord.ts'
+import { memeId } from './memes.ts'
+import { RECORDS_PER_PAGE, recomputeRoot } from './recomputeRoot.ts'
+import type { Pass } from './recomputeRoot.ts'
+import { StateIndex, WorldState } from './worldState.ts'
 
 /** Runs `recomputeRoot` to completion and counts its steps. */
 function run(state: WorldState, pass: Pass = { previous: null, number: 0 }): { root: Uint8Array; steps: number } {

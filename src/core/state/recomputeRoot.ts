@@ -6,12 +6,18 @@
  * A list can hold a million records, so one pass covers only those that have changed and one page of
  * the others. It takes the cached hashes of the rest. Successive passes cover every page in turn.
  */
-import { sha256 } from '../crypto/hash'
-import { concat } from '../encoding/bytes'
-import { State } from '../schema'
-import { ContainerNodeStructType, ContainerType, getNodesAtDepth, ListCompositeType, zeroNode } from '../encoding/ssz'
-import type { MerkleNode } from '../encoding/ssz'
-import type { WorldState } from './worldState'
+import { sha256 } from '../crypto/hash.ts'
+import { concat } from '../encoding/bytes.ts'
+import { State } from '../schema.ts'
+import {
+  ContainerNodeStructType,
+  ContainerType,
+  getNodesAtDepth,
+  ListCompositeType,
+  zeroNode
+} from '../encoding/ssz.ts'
+import type { MerkleNode } from '../encoding/ssz.ts'
+import type { WorldState } from './worldState.ts'
 
 /** Each pass covers this many unchanged records of each list, which takes a few tens of milliseconds. */
 export const RECORDS_PER_PAGE = 128

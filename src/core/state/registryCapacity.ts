@@ -3,12 +3,12 @@
  * `AGENTS_PER_PART` of them, and shares the state's few records with everything else (see customRecords.ts).
  * With backing, the list then changes to a form that fits for any registry (attendanceGaps.ts).
  */
-import { MAX_AGENTS, MAX_CUSTOM_KINDS } from '../limits'
-import { AGENTS_PER_PART } from './attendance'
-import { CHANNEL_RECORD_NUMBERS } from './channels'
-import { CUSTOM_KINDS } from './customRegistry'
-import { ENDORSEMENT_RECORD_NUMBERS } from './endorsements'
-import type { Features } from './version'
+import { MAX_AGENTS, MAX_CUSTOM_KINDS } from '../limits.ts'
+import { AGENTS_PER_PART } from './attendance.ts'
+import { CHANNEL_RECORD_NUMBERS } from './channels.ts'
+import { CUSTOM_KINDS } from './customRegistry.ts'
+import { ENDORSEMENT_RECORD_NUMBERS } from './endorsements.ts'
+import type { Features } from './version.ts'
 
 /** The ledger of proved space (provedSpace.ts) has one record. Any room may need it, because anyone can register a plot. */
 const SPACE_LEDGER_RECORDS = 1

@@ -1,8 +1,8 @@
 /** Follows the agent registry from state to state, for data that is derived from every record. */
-import type { MerkleNode } from '../encoding/ssz'
-import { AgentRecord, State } from '../schema'
-import { visitChanges } from './listDiff'
-import type { WorldState } from './worldState'
+import type { MerkleNode } from '../encoding/ssz.ts'
+import { AgentRecord, State } from '../schema.ts'
+import { visitChanges } from './listDiff.ts'
+import type { WorldState } from './worldState.ts'
 
 /** `before` is null for a new position. `after` is null for one that only another branch has. */
 interface RecordChange {

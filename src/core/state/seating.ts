@@ -2,15 +2,15 @@
  * The state's record of who is next for a seat on the committee (R20). A room has the record only
  * while it is *crowded*, which means that it has more members than seats.
  */
-import { cachedHex } from '../encoding/bytes'
-import { decodeTrusted, encode } from '../encoding/codec'
-import { memo } from '../memo'
-import { encodeSeatingOfRules8, readSeatingOfRules8 } from '../oldRules/seatingOfRules8'
-import { cachedRecordReader, readCustomRecord, writeCustomRecord } from './customRecords'
-import { Seating, SEATING_RECORD } from './seatingSchema'
-import type { Call } from './seatingSchema'
-import { WorldState } from './worldState'
-import type { StateEdit, StateReader } from './worldState'
+import { cachedHex } from '../encoding/bytes.ts'
+import { decodeTrusted, encode } from '../encoding/codec.ts'
+import { memo } from '../memo.ts'
+import { encodeSeatingOfRules8, readSeatingOfRules8 } from '../oldRules/seatingOfRules8.ts'
+import { cachedRecordReader, readCustomRecord, writeCustomRecord } from './customRecords.ts'
+import { Seating, SEATING_RECORD } from './seatingSchema.ts'
+import type { Call } from './seatingSchema.ts'
+import { WorldState } from './worldState.ts'
+import type { StateEdit, StateReader } from './worldState.ts'
 
 const readRecord = cachedRecordReader(SEATING_RECORD, bytes => ({
   seating: bytes.length === 0 ? null : decodeTrusted(Seating, bytes)

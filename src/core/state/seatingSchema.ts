@@ -1,7 +1,7 @@
 /** The encoding of a crowded room's queue for seats (see seating.ts). */
-import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz'
-import type { ValueOf } from '../encoding/ssz'
-import { MAX_HELD_CALLS, MAX_STANDBY } from '../limits'
+import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz.ts'
+import type { ValueOf } from '../encoding/ssz.ts'
+import { MAX_HELD_CALLS, MAX_STANDBY } from '../limits.ts'
 
 /** The number of the state record (see customRecords.ts). Custom transactions cannot write to it. */
 export const SEATING_RECORD = 3

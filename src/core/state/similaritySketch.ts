@@ -5,7 +5,7 @@
  * Among the 64 smallest hashes of the union, the fraction found in both sketches estimates |A ∩ B|
  * / |A ∪ B|. The result is an integer and is the same on every machine.
  */
-import { SKETCH_BYTES } from '../limits'
+import { SKETCH_BYTES } from '../limits.ts'
 
 /** The number of bytes in a shingle, and the number of hashes in a sketch. */
 const SHINGLE_BYTES = 4

@@ -2,8 +2,8 @@
  * Lists the differences between two states by comparing their Merkle trees, independently of the
  * code that made the changes. Shared subtrees are skipped, so only changed parts are read.
  */
-import { equalBytes } from '../encoding/bytes'
-import { State } from '../schema'
+import { equalBytes } from '../encoding/bytes.ts'
+import { State } from '../schema.ts'
 import {
   ByteListType,
   ByteVectorType,
@@ -11,10 +11,10 @@ import {
   ContainerType,
   getNodesAtDepth,
   ListCompositeType
-} from '../encoding/ssz'
-import type { MerkleNode } from '../encoding/ssz'
-import { visitChanges } from './listDiff'
-import type { WorldState } from './worldState'
+} from '../encoding/ssz.ts'
+import type { MerkleNode } from '../encoding/ssz.ts'
+import { visitChanges } from './listDiff.ts'
+import type { WorldState } from './worldState.ts'
 
 /**
  * A change to one field. `before` is null if the record was added, and `after` is null if it was

@@ -3,11 +3,11 @@
  * to 1000 and decays over time. It affects how agents score blocks, but never the weight of a
  * consensus vote.
  */
-import { MAX_RELATIONS_PER_AGENT } from '../limits'
-import { ALLIANCE_ACTIVE, Relation, RelationList, TRUST_OFFSET } from '../schema'
-import type { AgentRecord } from '../schema'
-import type { MerkleNode } from '../encoding/ssz'
-import type { StateReader, StateEdit, WorldState } from './worldState'
+import { MAX_RELATIONS_PER_AGENT } from '../limits.ts'
+import { ALLIANCE_ACTIVE, Relation, RelationList, TRUST_OFFSET } from '../schema.ts'
+import type { AgentRecord } from '../schema.ts'
+import type { MerkleNode } from '../encoding/ssz.ts'
+import type { StateReader, StateEdit, WorldState } from './worldState.ts'
 
 /** Trust decays by one step whenever the height reaches a multiple of this number. */
 const DECAY_BLOCKS = 32

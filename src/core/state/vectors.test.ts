@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { fromHex, toHex } from '../encoding/bytes'
-import { encode } from '../encoding/codec'
-import { State, Transaction } from '../schema'
-import { socialHistory } from '../testing/socialHistory'
-import { STATE_VERSION } from './version'
+import { fromHex, toHex } from '../encoding/bytes.ts'
+import { encode } from '../encoding/codec.ts'
+import { State, Transaction } from '../schema.ts'
+import { socialHistory } from '../testing/socialHistory.ts'
+import { STATE_VERSION } from './version.ts'
 
 /**
  * After a deliberate protocol change, regenerate this file with `UPDATE_VECTORS=1 npx vitest run

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { featuresOf, FIRST_VERSION, RULES_VERSION, STATE_VERSION } from './version'
+import { featuresOf, FIRST_VERSION, RULES_VERSION, STATE_VERSION } from './version.ts'
 
 const namesIn = (version: number) => Object.entries(featuresOf(version)).flatMap(([name, has]) => (has ? [name] : []))
 

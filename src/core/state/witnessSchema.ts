@@ -2,7 +2,7 @@
  * The wire format of a witness. It is separate from witness.ts, which creates and verifies
  * witnesses, so that code that only relays them does not load the rules.
  */
-import { MAX_WITNESS_LEAVES, MAX_WITNESS_INDICES, MAX_WITNESS_REPLY } from '../limits'
+import { MAX_WITNESS_LEAVES, MAX_WITNESS_INDICES, MAX_WITNESS_REPLY } from '../limits.ts'
 import {
   ByteListType,
   ByteVectorType,
@@ -10,8 +10,8 @@ import {
   ListBasicType,
   ListCompositeType,
   UintNumberType
-} from '../encoding/ssz'
-import type { ValueOf } from '../encoding/ssz'
+} from '../encoding/ssz.ts'
+import type { ValueOf } from '../encoding/ssz.ts'
 
 const Positions = new ListBasicType(new UintNumberType(4), MAX_WITNESS_INDICES)
 

@@ -3,10 +3,10 @@
  * shares all untouched nodes, so a snapshot, fork or rollback is just a reference to an older root.
  * Only the files in this folder know the layout of the tree.
  */
-import { equalBytes, cachedHex, fromHex } from '../encoding/bytes'
-import { RECENT_HASHES } from '../limits'
-import { memo } from '../memo'
-import { assert } from '../result'
+import { equalBytes, cachedHex, fromHex } from '../encoding/bytes.ts'
+import { RECENT_HASHES } from '../limits.ts'
+import { memo } from '../memo.ts'
+import { assert } from '../result.ts'
 import {
   AGENT_ACTIVE,
   AgentRecord,
@@ -17,16 +17,16 @@ import {
   State,
   ValidatorList,
   ValidatorSetList
-} from '../schema'
-import type { BlockRecord, ChainConfig, Plot, ValidatorEntry } from '../schema'
-import type { CompositeViewDU, MerkleNode } from '../encoding/ssz'
-import { KeyIndex, linkAt, findPosition, positionsFrom } from './orderedList'
-import type { OrderedList } from './orderedList'
-import { PlotIndex } from './plotIndex'
-import { applyAgentChange } from './agentChange'
-import type { AgentChange } from './agentChange'
-import { featuresOf } from './version'
-import type { Features } from './version'
+} from '../schema.ts'
+import type { BlockRecord, ChainConfig, Plot, ValidatorEntry } from '../schema.ts'
+import type { CompositeViewDU, MerkleNode } from '../encoding/ssz.ts'
+import { KeyIndex, linkAt, findPosition, positionsFrom } from './orderedList.ts'
+import type { OrderedList } from './orderedList.ts'
+import { PlotIndex } from './plotIndex.ts'
+import { applyAgentChange } from './agentChange.ts'
+import type { AgentChange } from './agentChange.ts'
+import { featuresOf } from './version.ts'
+import type { Features } from './version.ts'
 
 export type StateView = CompositeViewDU<typeof State>
 

@@ -2,12 +2,12 @@
  * The request and reply messages of snapshot sync, in which a node downloads a state instead of
  * replaying blocks.
  */
-import { MAX_BLOCK_BYTES, MAX_CHUNK_REQUEST } from '../limits'
-import { StateHeader } from '../light/schema'
-import { Block } from '../schema'
-import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz'
-import type { ValueOf } from '../encoding/ssz'
-import { MAX_CHUNK_BYTES, MAX_MANIFEST_BYTES } from '../state/chunks'
+import { MAX_BLOCK_BYTES, MAX_CHUNK_REQUEST } from '../limits.ts'
+import { StateHeader } from '../light/schema.ts'
+import { Block } from '../schema.ts'
+import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../encoding/ssz.ts'
+import type { ValueOf } from '../encoding/ssz.ts'
+import { MAX_CHUNK_BYTES, MAX_MANIFEST_BYTES } from '../state/chunks.ts'
 
 const U32 = new UintNumberType(4)
 

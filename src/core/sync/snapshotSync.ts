@@ -17,18 +17,18 @@
  * slow peer cannot block progress, because its chunks are requested from other peers after a
  * timeout, or as soon as nothing else is left to request.
  */
-import { equalBytes, fromHex } from '../encoding/bytes'
-import { MAX_CHUNK_REQUEST } from '../limits'
-import { HeaderSync } from '../light/headerSync'
-import type { HeaderQuery } from '../light/headerSync'
-import type { StateHeader } from '../light/schema'
-import type { LightNetwork, TrustedState } from '../light/stateHeader'
-import { assert } from '../result'
-import type { Block } from '../schema'
-import { blockHash, transactionRoot } from '../crypto/signing'
-import { readManifest, StateAssembly } from '../state/chunks'
-import type { StateIndex, WorldState } from '../state/worldState'
-import type { ManifestReply } from './messages'
+import { equalBytes, fromHex } from '../encoding/bytes.ts'
+import { MAX_CHUNK_REQUEST } from '../limits.ts'
+import { HeaderSync } from '../light/headerSync.ts'
+import type { HeaderQuery } from '../light/headerSync.ts'
+import type { StateHeader } from '../light/schema.ts'
+import type { LightNetwork, TrustedState } from '../light/stateHeader.ts'
+import { assert } from '../result.ts'
+import type { Block } from '../schema.ts'
+import { blockHash, transactionRoot } from '../crypto/signing.ts'
+import { readManifest, StateAssembly } from '../state/chunks.ts'
+import type { StateIndex, WorldState } from '../state/worldState.ts'
+import type { ManifestReply } from './messages.ts'
 
 /**
  * The number of concurrent chunk requests per peer. With two, one is in transit while the other is

@@ -1,6 +1,6 @@
 /** Creates agent records for tests that need no chain. */
-import type { AgentRecord } from '../schema'
-import { newAgent } from '../state/agentRecord'
+import type { AgentRecord } from '../schema.ts'
+import { newAgent } from '../state/agentRecord.ts'
 
 /**
  * Returns an agent registered at height 0 with no name and no balance, with the given overrides.

@@ -1,8 +1,8 @@
 /**
  * Helpers that alter one field of a proof file, for testing that verification detects every change.
  */
-import { fromHex, toHex } from '../encoding/bytes'
-import type { ProofFile } from '../proofs/proofFile'
+import { fromHex, toHex } from '../encoding/bytes.ts'
+import type { ProofFile } from '../proofs/proofFile.ts'
 
 export type Json = string | number | null | Json[] | { [key: string]: Json }
 

@@ -3,11 +3,11 @@
  * in one process and verify the same proofs, and many tests produce the same blocks. Do not use it
  * in benchmarks.
  */
-import { toHex } from '../encoding/bytes'
-import type { Signer } from '../crypto/ed25519'
-import { GenerationMap } from '../generationMap'
-import { ECVRF } from '../crypto/vrfScheme'
-import type { VrfScheme } from '../crypto/vrfScheme'
+import { toHex } from '../encoding/bytes.ts'
+import type { Signer } from '../crypto/ed25519.ts'
+import { GenerationMap } from '../generationMap.ts'
+import { ECVRF } from '../crypto/vrfScheme.ts'
+import type { VrfScheme } from '../crypto/vrfScheme.ts'
 
 /** The cache size, enough for a few hundred heights with ten nodes. */
 const MAX_CACHED_RESULTS = 40_000

@@ -3,8 +3,8 @@
  * the curve equation and shares only the hash function with the production verifiers.
  */
 import { sha512 } from '@noble/hashes/sha2.js'
-import { concat } from '../encoding/bytes'
-import type { SignatureCheck } from '../crypto/ed25519'
+import { concat } from '../encoding/bytes.ts'
+import type { SignatureCheck } from '../crypto/ed25519.ts'
 
 /** The prime modulus of the field. */
 const P = 2n ** 255n - 19n

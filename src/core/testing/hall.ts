@@ -2,15 +2,15 @@
  * A linear chain of a crowded room, whose members send the heartbeats that an honest node would.
  * Every block is built by the production code.
  */
-import type { BlockEntry } from '../chain/blockTree'
-import { heartbeatLifetime } from '../consensus/committee'
-import type { Signer } from '../crypto/ed25519'
-import { cachedHex } from '../encoding/bytes'
-import { AGENT_LEFT } from '../schema'
-import type { Genesis, Transaction } from '../schema'
-import type { WorldState } from '../state/worldState'
-import { compose, createNetwork, makeBlock, signerAt } from './network'
-import type { TestNetwork } from './network'
+import type { BlockEntry } from '../chain/blockTree.ts'
+import { heartbeatLifetime } from '../consensus/committee.ts'
+import type { Signer } from '../crypto/ed25519.ts'
+import { cachedHex } from '../encoding/bytes.ts'
+import { AGENT_LEFT } from '../schema.ts'
+import type { Genesis, Transaction } from '../schema.ts'
+import type { WorldState } from '../state/worldState.ts'
+import { compose, createNetwork, makeBlock, signerAt } from './network.ts'
+import type { TestNetwork } from './network.ts'
 
 export class Hall {
   readonly network: TestNetwork

@@ -3,8 +3,8 @@
  * non-canonical encodings, S near the group order, wrong lengths and flipped bits.
  * `isValidSignature` in edwards.ts gives the correct verdict for each.
  */
-import { concat } from '../encoding/bytes'
-import type { SignatureCheck } from '../crypto/ed25519'
+import { concat } from '../encoding/bytes.ts'
+import type { SignatureCheck } from '../crypto/ed25519.ts'
 import {
   add,
   BASE,
@@ -16,9 +16,9 @@ import {
   multiply,
   SMALL_ORDER,
   toLittleEndian
-} from './edwards'
-import type { Point } from './edwards'
-import type { Draw } from './sample'
+} from './edwards.ts'
+import type { Point } from './edwards.ts'
+import type { Draw } from './sample.ts'
 
 const drawBytes = (draw: Draw, length: number): Uint8Array => Uint8Array.from({ length }, () => draw(256))
 const drawOf = <T>(draw: Draw, list: readonly T[]): T => list[draw(list.length)]!

@@ -2,13 +2,13 @@
  * A linear chain for testing how transactions change the state over many blocks. A test submits
  * transactions and then mines them. Every block is built and executed by the production code.
  */
-import type { BlockEntry } from '../chain/blockTree'
-import { executeBlock } from '../chain/execute'
-import { PostPayload } from '../channels/schema'
-import { encode } from '../encoding/codec'
-import type { Schema } from '../encoding/codec'
-import type { Signer } from '../crypto/ed25519'
-import { assert } from '../result'
+import type { BlockEntry } from '../chain/blockTree.ts'
+import { executeBlock } from '../chain/execute.ts'
+import { PostPayload } from '../channels/schema.ts'
+import { encode } from '../encoding/codec.ts'
+import type { Schema } from '../encoding/codec.ts'
+import type { Signer } from '../crypto/ed25519.ts'
+import { assert } from '../result.ts'
 import {
   AlliancePayload,
   AllianceReferencePayload,
@@ -18,10 +18,10 @@ import {
   MemePayload,
   ReactPayload,
   SocialPayload
-} from '../schema'
-import type { AllianceTerms, Genesis, Transaction } from '../schema'
-import { signTransaction } from '../crypto/signing'
-import { checkTransaction } from '../transactions/dispatcher'
+} from '../schema.ts'
+import type { AllianceTerms, Genesis, Transaction } from '../schema.ts'
+import { signTransaction } from '../crypto/signing.ts'
+import { checkTransaction } from '../transactions/dispatcher.ts'
 import {
   TX_ALLIANCE,
   TX_ALLIANCE_BREAK,
@@ -33,12 +33,12 @@ import {
   TX_POST,
   TX_REACT,
   TX_SOCIAL
-} from '../transactions/dispatcher'
-import { beginBlock } from '../state/blockStart'
-import { compareBytes, utf8 } from '../encoding/bytes'
-import type { WorldState } from '../state/worldState'
-import { createNetwork, makeBlock } from './network'
-import type { TestNetwork } from './network'
+} from '../transactions/dispatcher.ts'
+import { beginBlock } from '../state/blockStart.ts'
+import { compareBytes, utf8 } from '../encoding/bytes.ts'
+import type { WorldState } from '../state/worldState.ts'
+import { createNetwork, makeBlock } from './network.ts'
+import type { TestNetwork } from './network.ts'
 
 /** A heartbeat lifetime, in blocks, so long that test agents never need to send heartbeats. */
 const UNLIMITED_HEARTBEAT_TTL = 1_000_000

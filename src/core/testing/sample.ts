@@ -12,7 +12,7 @@ import {
   UintBigintType,
   UintNumberType,
   VectorCompositeType
-} from '../encoding/ssz'
+} from '../encoding/ssz.ts'
 
 /** Returns a random integer in [0, below). It is the only source of randomness for the samples. */
 export type Draw = (below: number) => number

@@ -2,17 +2,17 @@
  * Builds a short chain for golden vectors and witness tests. The chain contains a registration and
  * every kind of social state change, such as memes and alliances.
  */
-import { compareBytes, utf8 } from '../encoding/bytes'
-import type { BlockEntry } from '../chain/blockTree'
-import { DivergentEvidence, PollAction } from '../schema'
-import type { Transaction } from '../schema'
-import { transactionId } from '../crypto/signing'
-import { CONFLICT_DIVERGENT, conflictAt } from '../state/conflicts'
-import { memeId } from '../state/memes'
-import { poll, POLL_ASK } from '../state/poll'
-import { compose, signerAt } from './network'
-import type { Genesis } from '../schema'
-import { Room } from './room'
+import { compareBytes, utf8 } from '../encoding/bytes.ts'
+import type { BlockEntry } from '../chain/blockTree.ts'
+import { DivergentEvidence, PollAction } from '../schema.ts'
+import type { Transaction } from '../schema.ts'
+import { transactionId } from '../crypto/signing.ts'
+import { CONFLICT_DIVERGENT, conflictAt } from '../state/conflicts.ts'
+import { memeId } from '../state/memes.ts'
+import { poll, POLL_ASK } from '../state/poll.ts'
+import { compose, signerAt } from './network.ts'
+import type { Genesis } from '../schema.ts'
+import { Room } from './room.ts'
 
 /** One block of the chain, with its parent. */
 export interface Step {

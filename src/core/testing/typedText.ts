@@ -3,7 +3,7 @@
  * with hidden characters. Each kind of text has a verdict that states how every input field must
  * treat it.
  */
-import type { Draw } from './sample'
+import type { Draw } from './sample.ts'
 
 /**
  * How a field must treat a text:

@@ -6,17 +6,17 @@
  * The vectors are stored in vectors/vision.json. A test regenerates and compares them, and
  * recomputes every draw with independent hash and shuffle implementations.
  */
-import { concat, toHex, u32le } from '../encoding/bytes'
-import type { BlockEntry } from '../chain/blockTree'
-import { decodeTrusted, encode } from '../encoding/codec'
-import { epochSalt, indexOfDraw, jitterOf, rotationSeed, u64FromSeed } from '../families/vision/lottery'
-import { DEFAULT_JITTER_MAX_MS, DEFAULT_JITTER_MIN_MS, encodeParameters } from '../families/vision/parameters'
-import { vision, VisionMemory } from '../families/vision/rules'
-import { AGENT_ACTIVE, Genesis } from '../schema'
-import type { Transaction } from '../schema'
-import { appendBlock, clockOn, compose, createNetwork, signerAt } from './network'
-import type { TestNetwork } from './network'
-import { STATE_VERSION } from '../state/version'
+import { concat, toHex, u32le } from '../encoding/bytes.ts'
+import type { BlockEntry } from '../chain/blockTree.ts'
+import { decodeTrusted, encode } from '../encoding/codec.ts'
+import { epochSalt, indexOfDraw, jitterOf, rotationSeed, u64FromSeed } from '../families/vision/lottery.ts'
+import { DEFAULT_JITTER_MAX_MS, DEFAULT_JITTER_MIN_MS, encodeParameters } from '../families/vision/parameters.ts'
+import { vision, VisionMemory } from '../families/vision/rules.ts'
+import { AGENT_ACTIVE, Genesis } from '../schema.ts'
+import type { Transaction } from '../schema.ts'
+import { appendBlock, clockOn, compose, createNetwork, signerAt } from './network.ts'
+import type { TestNetwork } from './network.ts'
+import { STATE_VERSION } from '../state/version.ts'
 
 const VECTOR_HEIGHTS = 14
 const FOUNDERS = 9

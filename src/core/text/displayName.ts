@@ -3,8 +3,8 @@
  * (`checkName`) allows only 32 bytes and no joiners, so the on-chain name is derived from the
  * display name. Nothing in this file decides whether a transaction is valid.
  */
-import { checkName } from '../names'
-import { graphemes } from './graphemes'
+import { checkName } from '../names.ts'
+import { graphemes } from './graphemes.ts'
 
 /** The most characters (graphemes) in a name that a person types. The chain stores its start. */
 export const MAX_DISPLAY_NAME_LENGTH = 64

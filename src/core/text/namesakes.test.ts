@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { Namesakes } from './namesakes'
+import { Namesakes } from './namesakes.ts'
 
 function tagsOf(names: Record<string, string>, namesakes = new Namesakes()) {
   const agents = Object.entries(names)

@@ -1,5 +1,5 @@
 /** Tells apart the agents that share a name, by the start of their public keys. */
-import { comparisonKey } from './displayName'
+import { comparisonKey } from './displayName.ts'
 
 /** The fewest digits of a key that follow a name. Keys that start alike get more. */
 const MIN_KEY_DIGITS = 4

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { nameFromBytes, nameToBytes } from '../names'
-import { directionOf, isolate } from './direction'
-import { checkDisplayName, comparisonKey } from './displayName'
-import { abbreviate, graphemes } from './graphemes'
+import { nameFromBytes, nameToBytes } from '../names.ts'
+import { directionOf, isolate } from './direction.ts'
+import { checkDisplayName, comparisonKey } from './displayName.ts'
+import { abbreviate, graphemes } from './graphemes.ts'
 
 const SCOTLAND = '🏴\u{E0067}\u{E0062}\u{E0073}\u{E0063}\u{E0074}\u{E007F}'
 const FAMILY = '👨\u200D👩\u200D👧\u200D👦'

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { compareBytes, toHex } from '../encoding/bytes'
-import { decode, encode } from '../encoding/codec'
-import { verifyZip215 } from '../crypto/ed25519'
-import { MAX_ALLIANCES_PER_AGENT } from '../limits'
+import { compareBytes, toHex } from '../encoding/bytes.ts'
+import { decode, encode } from '../encoding/codec.ts'
+import { verifyZip215 } from '../crypto/ed25519.ts'
+import { MAX_ALLIANCES_PER_AGENT } from '../limits.ts'
 import {
   ALLIANCE_ACTIVE,
   ALLIANCE_BROKEN,
@@ -10,12 +10,12 @@ import {
   ALLIANCE_LAPSED,
   ALLIANCE_OFFERED,
   AlliancePayload
-} from '../schema'
-import { Room, TERMS } from '../testing/room'
-import { transactionBytes } from '../crypto/signing'
-import { allianceId, OFFER_BLOCKS } from '../state/alliances'
-import { recentDrama, dramaName } from '../state/drama'
-import { influenceOf, trustIn } from '../state/trust'
+} from '../schema.ts'
+import { Room, TERMS } from '../testing/room.ts'
+import { transactionBytes } from '../crypto/signing.ts'
+import { allianceId, OFFER_BLOCKS } from '../state/alliances.ts'
+import { recentDrama, dramaName } from '../state/drama.ts'
+import { influenceOf, trustIn } from '../state/trust.ts'
 
 function newestAlliance(room: Room) {
   const { alliances, allianceCount } = room.state.view.social

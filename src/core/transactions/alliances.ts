@@ -1,10 +1,10 @@
 /** Transaction rules for offering, signing and breaking alliances. */
-import { compareBytes, equalBytes } from '../encoding/bytes'
-import { MAX_ALLIANCES_PER_AGENT } from '../limits'
-import { nameFromBytes } from '../names'
-import { ALLIANCE_ACTIVE, ALLIANCE_OFFERED, AlliancePayload, AllianceReferencePayload } from '../schema'
-import type { AgentRecord, AllianceOffer, AllianceRecord, Transaction } from '../schema'
-import { hasAgendaCapacity } from '../state/agenda'
+import { compareBytes, equalBytes } from '../encoding/bytes.ts'
+import { MAX_ALLIANCES_PER_AGENT } from '../limits.ts'
+import { nameFromBytes } from '../names.ts'
+import { ALLIANCE_ACTIVE, ALLIANCE_OFFERED, AlliancePayload, AllianceReferencePayload } from '../schema.ts'
+import type { AgentRecord, AllianceOffer, AllianceRecord, Transaction } from '../schema.ts'
+import { hasAgendaCapacity } from '../state/agenda.ts'
 import {
   allianceId,
   ALLIANCE_PURPOSES,
@@ -13,10 +13,10 @@ import {
   hasAllianceCapacity,
   offerAlliance,
   addMemberSignature
-} from '../state/alliances'
-import { isPool } from '../state/miningPool'
-import { reject } from './rule'
-import type { PayloadOf, Rejection, Rule } from './rule'
+} from '../state/alliances.ts'
+import { isPool } from '../state/miningPool.ts'
+import { reject } from './rule.ts'
+import type { PayloadOf, Rejection, Rule } from './rule.ts'
 
 /** The maximum duration of an alliance. */
 const MAX_DURATION_BLOCKS = 10_000

@@ -1,11 +1,11 @@
 /** Transaction rules for transfers, deposits and withdrawals. */
-import { equalBytes } from '../encoding/bytes'
-import { lastVoteHeight } from '../consensus/validatorSet'
-import { EVIDENCE_WINDOW } from '../limits'
-import { assert } from '../result'
-import { AGENT_LEFT, DepositPayload, TransferPayload } from '../schema'
-import { reject } from './rule'
-import type { PayloadOf, Rule } from './rule'
+import { equalBytes } from '../encoding/bytes.ts'
+import { lastVoteHeight } from '../consensus/validatorSet.ts'
+import { EVIDENCE_WINDOW } from '../limits.ts'
+import { assert } from '../result.ts'
+import { AGENT_LEFT, DepositPayload, TransferPayload } from '../schema.ts'
+import { reject } from './rule.ts'
+import type { PayloadOf, Rule } from './rule.ts'
 
 export const transfer: Rule<PayloadOf<typeof TransferPayload>> = {
   payload: TransferPayload,

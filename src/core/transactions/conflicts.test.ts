@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { compareBytes, toHex } from '../encoding/bytes'
+import { compareBytes, toHex } from '../encoding/bytes.ts'
 import {
   ALLIANCE_ACTIVE,
   ALLIANCE_BROKEN,
@@ -11,12 +11,12 @@ import {
   STRATEGY_MAJORITY,
   STRATEGY_PERSONALITY,
   STRATEGY_SOCIAL
-} from '../schema'
-import type { Transaction } from '../schema'
-import { claimBytes, transactionId } from '../crypto/signing'
-import { checkCustom, customKind, customMemory } from '../state/customRegistry'
-import { compose } from '../testing/network'
-import { Room, TERMS } from '../testing/room'
+} from '../schema.ts'
+import type { Transaction } from '../schema.ts'
+import { claimBytes, transactionId } from '../crypto/signing.ts'
+import { checkCustom, customKind, customMemory } from '../state/customRegistry.ts'
+import { compose } from '../testing/network.ts'
+import { Room, TERMS } from '../testing/room.ts'
 import {
   CHOICE_FIRST,
   CHOICE_SECOND,
@@ -28,10 +28,10 @@ import {
   OPINION_BLOCKS,
   outcomeOf,
   weightsOf
-} from '../state/conflicts'
-import { poll, POLL_ANSWER, POLL_ASK, POLL_BLOCKS } from '../state/poll'
-import { inspectTransaction } from './dispatcher'
-import { branchOf } from '../proofs/merkleBranch'
+} from '../state/conflicts.ts'
+import { poll, POLL_ANSWER, POLL_ASK, POLL_BLOCKS } from '../state/poll.ts'
+import { inspectTransaction } from './dispatcher.ts'
+import { branchOf } from '../proofs/merkleBranch.ts'
 
 const ACCUSED = 3
 

@@ -1,9 +1,9 @@
 /** Transaction rules for opening a dispute between agents (a conflict) and for voting on it. */
-import { equalBytes } from '../encoding/bytes'
-import { MAX_BALLOTS } from '../limits'
-import { assert } from '../result'
-import { ConflictOpinionPayload, ConflictPayload } from '../schema'
-import { hasAgendaCapacity } from '../state/agenda'
+import { equalBytes } from '../encoding/bytes.ts'
+import { MAX_BALLOTS } from '../limits.ts'
+import { assert } from '../result.ts'
+import { ConflictOpinionPayload, ConflictPayload } from '../schema.ts'
+import { hasAgendaCapacity } from '../state/agenda.ts'
 import {
   castBallot,
   CHOICE_FIRST,
@@ -17,9 +17,9 @@ import {
   openConflict,
   readEvidence,
   checkEvidenceShape
-} from '../state/conflicts'
-import { reject } from './rule'
-import type { PayloadOf, Rule } from './rule'
+} from '../state/conflicts.ts'
+import { reject } from './rule.ts'
+import type { PayloadOf, Rule } from './rule.ts'
 
 export const conflict: Rule<PayloadOf<typeof ConflictPayload>> = {
   payload: ConflictPayload,

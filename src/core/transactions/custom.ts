@@ -2,12 +2,12 @@
  * The transaction rule that passes each custom transaction, such as a poll, to the code for its
  * kind.
  */
-import { assert } from '../result'
-import { CustomPayload } from '../schema'
-import type { CustomKind } from '../state/customKind'
-import { checkCustom, customKind, applyCustomAction } from '../state/customRegistry'
-import { reject } from './rule'
-import type { PayloadOf, Rejection, Rule } from './rule'
+import { assert } from '../result.ts'
+import { CustomPayload } from '../schema.ts'
+import type { CustomKind } from '../state/customKind.ts'
+import { checkCustom, customKind, applyCustomAction } from '../state/customRegistry.ts'
+import { reject } from './rule.ts'
+import type { PayloadOf, Rejection, Rule } from './rule.ts'
 
 /** Rejects a kind that is newer than the room's rules, with the code that a node of those rules gives. */
 export function newerRulesRejection({ name, rules }: CustomKind, rulesVersion: number): Rejection | null {

@@ -3,13 +3,13 @@
  * upgrades.
  */
 import { describe, expect, it } from 'vitest'
-import { toHex } from '../encoding/bytes'
-import type { BlockEntry } from '../chain/blockTree'
-import { encode } from '../encoding/codec'
-import { epochOf, MEMBERSHIP_INVITED, MEMBERSHIP_STAKE, STAKE_MATURITY_BLOCKS } from '../consensus/validatorSet'
-import type { Signer } from '../crypto/ed25519'
-import { EVIDENCE_WINDOW, MAX_CONFIG_NOTICE_EPOCHS } from '../limits'
-import { nameToBytes } from '../names'
+import { toHex } from '../encoding/bytes.ts'
+import type { BlockEntry } from '../chain/blockTree.ts'
+import { encode } from '../encoding/codec.ts'
+import { epochOf, MEMBERSHIP_INVITED, MEMBERSHIP_STAKE, STAKE_MATURITY_BLOCKS } from '../consensus/validatorSet.ts'
+import type { Signer } from '../crypto/ed25519.ts'
+import { EVIDENCE_WINDOW, MAX_CONFIG_NOTICE_EPOCHS } from '../limits.ts'
+import { nameToBytes } from '../names.ts'
 import {
   AGENT_ACTIVE,
   AGENT_INVITED,
@@ -25,10 +25,10 @@ import {
   VOTE_FINALISE,
   VOTE_NOTARISE,
   VoteEvidencePayload
-} from '../schema'
-import type { Transaction, Vote } from '../schema'
-import { configBytes, signTransaction, signVote } from '../crypto/signing'
-import { addBlock, compose, createNetwork, makeBlock, signerAt } from '../testing/network'
+} from '../schema.ts'
+import type { Transaction, Vote } from '../schema.ts'
+import { configBytes, signTransaction, signVote } from '../crypto/signing.ts'
+import { addBlock, compose, createNetwork, makeBlock, signerAt } from '../testing/network.ts'
 import {
   applyTransaction,
   checkTransaction,
@@ -42,11 +42,11 @@ import {
   TX_UPGRADE,
   TX_VOTE_EVIDENCE,
   TX_WITHDRAW
-} from './dispatcher'
-import { LEAF_FUNCTION, PAGE_FUNCTION } from '../plots/leafFunctions'
-import { HIGHEST_UPGRADE, STATE_VERSION } from '../state/version'
-import type { WorldState } from '../state/worldState'
-import type { TestNetwork } from '../testing/network'
+} from './dispatcher.ts'
+import { LEAF_FUNCTION, PAGE_FUNCTION } from '../plots/leafFunctions.ts'
+import { HIGHEST_UPGRADE, STATE_VERSION } from '../state/version.ts'
+import type { WorldState } from '../state/worldState.ts'
+import type { TestNetwork } from '../testing/network.ts'
 
 const authority = signerAt(0).publicKey
 const network = createNetwork(4, { authority })

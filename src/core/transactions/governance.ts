@@ -2,21 +2,21 @@
  * Rules for the transactions that change the room itself: configuration changes, rule upgrades and
  * recovery checkpoints. They need the approval of the authority or of a quorum.
  */
-import { toHex } from '../encoding/bytes'
-import { newerConfigFailure, UNKNOWN_FAMILY_OR_MODE } from '../chain/newerRules'
-import { anchorOf } from '../consensus/anchor'
-import { inspectCertificate } from '../consensus/certificates'
-import { epochOf } from '../consensus/validatorSet'
-import { checkConfig, checkConfigRules } from '../families/registry'
-import { MAX_CONFIG_NOTICE_EPOCHS, MAX_RANGE_BLOCKS } from '../limits'
-import { AGENT_LEFT, ConfigurePayload, CheckpointPayload, UpgradePayload, VOTE_FINALISE } from '../schema'
-import { configBytes } from '../crypto/signing'
-import { isAncestor, isAuthority, reject } from './rule'
-import type { PayloadOf, Rule } from './rule'
-import { expectedAgents } from '../state/attendance'
-import { seatingOf } from '../state/seating'
-import { HIGHEST_UPGRADE } from '../state/version'
-import { isQuorum, validatorSet } from '../state/worldState'
+import { toHex } from '../encoding/bytes.ts'
+import { newerConfigFailure, UNKNOWN_FAMILY_OR_MODE } from '../chain/newerRules.ts'
+import { anchorOf } from '../consensus/anchor.ts'
+import { inspectCertificate } from '../consensus/certificates.ts'
+import { epochOf } from '../consensus/validatorSet.ts'
+import { checkConfig, checkConfigRules } from '../families/registry.ts'
+import { MAX_CONFIG_NOTICE_EPOCHS, MAX_RANGE_BLOCKS } from '../limits.ts'
+import { AGENT_LEFT, ConfigurePayload, CheckpointPayload, UpgradePayload, VOTE_FINALISE } from '../schema.ts'
+import { configBytes } from '../crypto/signing.ts'
+import { isAncestor, isAuthority, reject } from './rule.ts'
+import type { PayloadOf, Rule } from './rule.ts'
+import { expectedAgents } from '../state/attendance.ts'
+import { seatingOf } from '../state/seating.ts'
+import { HIGHEST_UPGRADE } from '../state/version.ts'
+import { isQuorum, validatorSet } from '../state/worldState.ts'
 
 /**
  * Schedules a configuration change. The change must lie far enough ahead that this transaction is

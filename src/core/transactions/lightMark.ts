@@ -2,9 +2,9 @@
  * The mark by which a registration says that its sender is a light node. It is in the only field
  * that every version of the rules leaves free: the traits hash of a custom personality.
  */
-import { taggedHash } from '../crypto/hash'
-import { concat, equalBytes } from '../encoding/bytes'
-import type { AgentRecord } from '../schema'
+import { taggedHash } from '../crypto/hash.ts'
+import { concat, equalBytes } from '../encoding/bytes.ts'
+import type { AgentRecord } from '../schema.ts'
 
 /** The mark fills the traits hash except for its last byte, which varies among the records of stored rooms. */
 const LIGHT_MARK = taggedHash('light-node').slice(0, -1)

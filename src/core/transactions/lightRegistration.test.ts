@@ -1,14 +1,14 @@
 /** Tests that under rules 7 a light node's registration and its leave reach a block together or not at all. */
 import { describe, expect, it } from 'vitest'
-import { prioritiseDuties } from '../chain/dutyPriority'
-import { bodyBytesOf, buildBlock, CHAIN_LIMITS, executeBlock } from '../chain/execute'
-import type { BodyLimits } from '../chain/execute'
-import { Mempool } from '../chain/mempool'
-import { nameToBytes } from '../names'
-import type { Transaction } from '../schema'
-import { HIGHEST_UPGRADE } from '../state/version'
-import { compose, createNetwork, makeBlock, signerAt } from '../testing/network'
-import { isLightRegistration, signLightRegistration } from './lightRegistration'
+import { prioritiseDuties } from '../chain/dutyPriority.ts'
+import { bodyBytesOf, buildBlock, CHAIN_LIMITS, executeBlock } from '../chain/execute.ts'
+import type { BodyLimits } from '../chain/execute.ts'
+import { Mempool } from '../chain/mempool.ts'
+import { nameToBytes } from '../names.ts'
+import type { Transaction } from '../schema.ts'
+import { HIGHEST_UPGRADE } from '../state/version.ts'
+import { compose, createNetwork, makeBlock, signerAt } from '../testing/network.ts'
+import { isLightRegistration, signLightRegistration } from './lightRegistration.ts'
 
 const network = createNetwork(1, { schemaVersion: HIGHEST_UPGRADE })
 const { networkId, rules, genesis } = network

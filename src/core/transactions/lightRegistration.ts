@@ -4,14 +4,14 @@
  * node also signs a leave with the next nonce, and the mark says that one follows. Proposers include
  * the two together or not at all. That is a policy; block validity does not depend on it.
  */
-import type { Signer } from '../crypto/ed25519'
-import { signTransaction } from '../crypto/signing'
-import { decode, encode } from '../encoding/codec'
-import { RegisterPayload } from '../schema'
-import type { Transaction } from '../schema'
-import { PERSONALITY_CUSTOM } from '../opinions/personalities'
-import { TX_LEAVE, TX_REGISTER } from './dispatcher'
-import { hasLightMark, LIGHT_TRAITS_HASH } from './lightMark'
+import type { Signer } from '../crypto/ed25519.ts'
+import { signTransaction } from '../crypto/signing.ts'
+import { decode, encode } from '../encoding/codec.ts'
+import { RegisterPayload } from '../schema.ts'
+import type { Transaction } from '../schema.ts'
+import { PERSONALITY_CUSTOM } from '../opinions/personalities.ts'
+import { TX_LEAVE, TX_REGISTER } from './dispatcher.ts'
+import { hasLightMark, LIGHT_TRAITS_HASH } from './lightMark.ts'
 
 export function isLightRegistration({ kind, payload }: Transaction): boolean {
   const decoded = kind === TX_REGISTER ? decode(RegisterPayload, payload) : null

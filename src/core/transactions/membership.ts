@@ -2,12 +2,12 @@
  * Transaction rules for membership: registration, invitations, heartbeats, leaving, opting in to
  * proposing blocks, and profiles.
  */
-import { equalBytes } from '../encoding/bytes'
-import { isAcceptableKey } from '../crypto/ed25519'
-import { MEMBERSHIP_INVITED } from '../consensus/validatorSet'
-import { RECENT_HASHES } from '../limits'
-import { nameFromBytes } from '../names'
-import { assert } from '../result'
+import { equalBytes } from '../encoding/bytes.ts'
+import { isAcceptableKey } from '../crypto/ed25519.ts'
+import { MEMBERSHIP_INVITED } from '../consensus/validatorSet.ts'
+import { RECENT_HASHES } from '../limits.ts'
+import { nameFromBytes } from '../names.ts'
+import { assert } from '../result.ts'
 import {
   AGENT_ACTIVE,
   AGENT_INACTIVE,
@@ -19,14 +19,14 @@ import {
   ProducerPayload,
   ProfilePayload,
   RegisterPayload
-} from '../schema'
-import { registryCapacity } from '../state/registryCapacity'
-import type { AgentRecord, Genesis } from '../schema'
-import { PERSONALITY_CUSTOM } from '../opinions/personalities'
-import { newAgent } from '../state/agentRecord'
-import { hasLightMark } from './lightMark'
-import { isAncestor, isAuthority, mayRegister, reject } from './rule'
-import type { PayloadOf, Rejection, Rule } from './rule'
+} from '../schema.ts'
+import { registryCapacity } from '../state/registryCapacity.ts'
+import type { AgentRecord, Genesis } from '../schema.ts'
+import { PERSONALITY_CUSTOM } from '../opinions/personalities.ts'
+import { newAgent } from '../state/agentRecord.ts'
+import { hasLightMark } from './lightMark.ts'
+import { isAncestor, isAuthority, mayRegister, reject } from './rule.ts'
+import type { PayloadOf, Rejection, Rule } from './rule.ts'
 
 /**
  * Validates the personality in a payload. A built-in personality is identified by its number (1 to

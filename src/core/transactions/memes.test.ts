@@ -1,15 +1,15 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { auditBlock } from '../chain/audit'
-import { toHex, utf8 } from '../encoding/bytes'
-import { MAX_DRAMA_EVENTS, MAX_REACTIONS } from '../limits'
-import type { DramaEvent } from '../schema'
-import { encodeContent, FORMAT_DRAWN, FORMAT_REMIX, LAYER_STROKE, LAYER_TEXT } from '../memeFormat/memeRecipe'
-import { makeBlock } from '../testing/network'
-import { Room } from '../testing/room'
-import { dramaName, foldDrama, recentDrama, recordDrama } from '../state/drama'
-import { impactOf, influenceAt, memeAt, memeId, memePosition } from '../state/memes'
-import { overlap, sketchOf } from '../state/similaritySketch'
+import { auditBlock } from '../chain/audit.ts'
+import { toHex, utf8 } from '../encoding/bytes.ts'
+import { MAX_DRAMA_EVENTS, MAX_REACTIONS } from '../limits.ts'
+import type { DramaEvent } from '../schema.ts'
+import { encodeContent, FORMAT_DRAWN, FORMAT_REMIX, LAYER_STROKE, LAYER_TEXT } from '../memeFormat/memeRecipe.ts'
+import { makeBlock } from '../testing/network.ts'
+import { Room } from '../testing/room.ts'
+import { dramaName, foldDrama, recentDrama, recordDrama } from '../state/drama.ts'
+import { impactOf, influenceAt, memeAt, memeId, memePosition } from '../state/memes.ts'
+import { overlap, sketchOf } from '../state/similaritySketch.ts'
 import {
   adjustTrust,
   DECAY_STEPS,
@@ -18,8 +18,8 @@ import {
   incomingTrust,
   influenceOf,
   trustIn
-} from '../state/trust'
-import { RULES_VERSION } from '../state/version'
+} from '../state/trust.ts'
+import { RULES_VERSION } from '../state/version.ts'
 
 /** The newest rules under which an agent can react to a meme several times within one block. */
 const REPEATED_REACTION_RULES = 10

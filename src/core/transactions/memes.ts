@@ -1,10 +1,10 @@
 /** Transaction rules for publishing a meme and reacting to one. */
-import { equalBytes } from '../encoding/bytes'
-import { MAX_REACTIONS } from '../limits'
-import { decodeContent } from '../memeFormat/memeRecipe'
-import { assert } from '../result'
-import { MemePayload, ReactPayload } from '../schema'
-import { isValidText } from '../encoding/text'
+import { equalBytes } from '../encoding/bytes.ts'
+import { MAX_REACTIONS } from '../limits.ts'
+import { decodeContent } from '../memeFormat/memeRecipe.ts'
+import { assert } from '../result.ts'
+import { MemePayload, ReactPayload } from '../schema.ts'
+import { isValidText } from '../encoding/text.ts'
 import {
   areReactionsClosed,
   FORMAT_REMIX,
@@ -17,9 +17,9 @@ import {
   react,
   REACTION_REFERENCE,
   REACTIONS
-} from '../state/memes'
-import { reject } from './rule'
-import type { PayloadOf, Rule } from './rule'
+} from '../state/memes.ts'
+import { reject } from './rule.ts'
+import type { PayloadOf, Rule } from './rule.ts'
 
 /** The maximum length of a caption. */
 const MAX_CAPTION_CHARS = 280

@@ -2,18 +2,18 @@
  * Transaction rules for evidence of equivocation: two signatures that an honest validator never
  * produces together. The evidence is conclusive, so no vote is held on it.
  */
-import { anchorOf } from '../consensus/anchor'
-import { cachedHex, compareBytes, equalBytes } from '../encoding/bytes'
-import { EVIDENCE_WINDOW } from '../limits'
-import { assert } from '../result'
-import { AGENT_PENALISED, EvidencePayload, VOTE_FINALISE, VoteEvidencePayload } from '../schema'
-import type { Genesis } from '../schema'
-import { blockHash, proposalBytes, voteBytes } from '../crypto/signing'
-import { recordDrama } from '../state/drama'
-import { reject } from './rule'
-import type { Rule } from './rule'
-import { revokeAllTrust } from '../state/trust'
-import type { StateEdit, StateReader } from '../state/worldState'
+import { anchorOf } from '../consensus/anchor.ts'
+import { cachedHex, compareBytes, equalBytes } from '../encoding/bytes.ts'
+import { EVIDENCE_WINDOW } from '../limits.ts'
+import { assert } from '../result.ts'
+import { AGENT_PENALISED, EvidencePayload, VOTE_FINALISE, VoteEvidencePayload } from '../schema.ts'
+import type { Genesis } from '../schema.ts'
+import { blockHash, proposalBytes, voteBytes } from '../crypto/signing.ts'
+import { recordDrama } from '../state/drama.ts'
+import { reject } from './rule.ts'
+import type { Rule } from './rule.ts'
+import { revokeAllTrust } from '../state/trust.ts'
+import type { StateEdit, StateReader } from '../state/worldState.ts'
 
 /** Penalises a proposer that signed two different headers with the same height and parent. */
 export const evidence: Rule<EvidencePayload> = {

@@ -1,13 +1,13 @@
 /** The transaction rule for registering a plot. */
-import { memberPredicate } from '../consensus/committee'
-import { equalBytes } from '../encoding/bytes'
-import { HASH_BYTES } from '../crypto/hash'
-import { LARGEST_PLOT_BYTES, MAX_PLOTS, MAX_PLOTS_PER_OWNER } from '../limits'
-import { assert } from '../result'
-import { PlotPayload } from '../schema'
-import { reject } from './rule'
-import type { PayloadOf, Rule, TransactionContext } from './rule'
-import { PAGE_LEAVES, leafFunctionFor } from '../plots/leafFunctions'
+import { memberPredicate } from '../consensus/committee.ts'
+import { equalBytes } from '../encoding/bytes.ts'
+import { HASH_BYTES } from '../crypto/hash.ts'
+import { LARGEST_PLOT_BYTES, MAX_PLOTS, MAX_PLOTS_PER_OWNER } from '../limits.ts'
+import { assert } from '../result.ts'
+import { PlotPayload } from '../schema.ts'
+import { reject } from './rule.ts'
+import type { PayloadOf, Rule, TransactionContext } from './rule.ts'
+import { PAGE_LEAVES, leafFunctionFor } from '../plots/leafFunctions.ts'
 
 /**
  * The maximum number of leaves in a plot under the older rules, which did not require regular

@@ -1,14 +1,14 @@
 /** The transaction rule for posting a message to a channel (R21). The first message opens the channel. */
-import { channelId, PostPayload } from '../channels/schema'
-import type { ChannelHead } from '../channels/schema'
-import { fromUtf8 } from '../encoding/bytes'
-import { MAX_CHANNEL_LENGTH, MAX_CHANNEL_NAME_BYTES, MAX_CHANNELS, MAX_CHANNELS_PER_AGENT } from '../limits'
-import { assert } from '../result'
-import { channelHeads, findChannel, minuteOf, openerAfter, placeForChannel, writeChannel } from '../state/channels'
-import { featuresOf, FIRST_VERSION } from '../state/version'
-import type { Features } from '../state/version'
-import { reject } from './rule'
-import type { Rejection, Rule } from './rule'
+import { channelId, PostPayload } from '../channels/schema.ts'
+import type { ChannelHead } from '../channels/schema.ts'
+import { fromUtf8 } from '../encoding/bytes.ts'
+import { MAX_CHANNEL_LENGTH, MAX_CHANNEL_NAME_BYTES, MAX_CHANNELS, MAX_CHANNELS_PER_AGENT } from '../limits.ts'
+import { assert } from '../result.ts'
+import { channelHeads, findChannel, minuteOf, openerAfter, placeForChannel, writeChannel } from '../state/channels.ts'
+import { featuresOf, FIRST_VERSION } from '../state/version.ts'
+import type { Features } from '../state/version.ts'
+import { reject } from './rule.ts'
+import type { Rejection, Rule } from './rule.ts'
 
 export const CHANNEL_NAME_RULE = `1 to ${MAX_CHANNEL_NAME_BYTES} English letters, digits, dots, hyphens and underscores, starting with a letter or digit`
 

@@ -3,13 +3,13 @@
  * apply step. The apply step cannot fail once the check has passed, so transactions are atomic by
  * construction.
  */
-import { equalBytes } from '../encoding/bytes'
-import type { Schema } from '../encoding/codec'
-import { MEMBERSHIP_INVITED } from '../consensus/validatorSet'
-import type { SignatureCheck } from '../crypto/ed25519'
-import type { Failure } from '../result'
-import type { AgentRecord, Genesis, Transaction } from '../schema'
-import type { StateEdit } from '../state/worldState'
+import { equalBytes } from '../encoding/bytes.ts'
+import type { Schema } from '../encoding/codec.ts'
+import { MEMBERSHIP_INVITED } from '../consensus/validatorSet.ts'
+import type { SignatureCheck } from '../crypto/ed25519.ts'
+import type { Failure } from '../result.ts'
+import type { AgentRecord, Genesis, Transaction } from '../schema.ts'
+import type { StateEdit } from '../state/worldState.ts'
 
 /**
  * Every code with which a transaction can be rejected. The first group applies to all kinds; the

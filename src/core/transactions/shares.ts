@@ -2,16 +2,16 @@
  * The transaction rule for submitting shares. A share is a small proof that an agent stores its
  * proof-of-space plot.
  */
-import { equalBytes } from '../encoding/bytes'
-import { hasMatured } from '../consensus/validatorSet'
-import { challengeOf, columnOf, isShare, scoreOf, leafWithTreeValue } from '../plots/challenge'
-import { assert } from '../result'
-import { SharesPayload } from '../schema'
-import type { Plot } from '../schema'
-import { PAGE_FUNCTION, PAGE_LEAVES } from '../plots/leafFunctions'
-import { hasShareCapacity, ledgerOf, recordShares } from '../state/provedSpace'
-import { reject } from './rule'
-import type { Rule, TransactionContext } from './rule'
+import { equalBytes } from '../encoding/bytes.ts'
+import { hasMatured } from '../consensus/validatorSet.ts'
+import { challengeOf, columnOf, isShare, scoreOf, leafWithTreeValue } from '../plots/challenge.ts'
+import { assert } from '../result.ts'
+import { SharesPayload } from '../schema.ts'
+import type { Plot } from '../schema.ts'
+import { PAGE_FUNCTION, PAGE_LEAVES } from '../plots/leafFunctions.ts'
+import { hasShareCapacity, ledgerOf, recordShares } from '../state/provedSpace.ts'
+import { reject } from './rule.ts'
+import type { Rule, TransactionContext } from './rule.ts'
 
 /**
  * The challenge and difficulty of a height for which agents can still submit shares (small proofs

@@ -3,13 +3,13 @@
  * changes the sender's trust in that agent. Paying an agent raises that agent's trust in the
  * sender.
  */
-import { equalBytes } from '../encoding/bytes'
-import { assert } from '../result'
-import { SocialPayload } from '../schema'
-import { recordDrama } from '../state/drama'
-import { reject } from './rule'
-import type { PayloadOf, Rule } from './rule'
-import { adjustTrust, TRUST_DELTA } from '../state/trust'
+import { equalBytes } from '../encoding/bytes.ts'
+import { assert } from '../result.ts'
+import { SocialPayload } from '../schema.ts'
+import { recordDrama } from '../state/drama.ts'
+import { reject } from './rule.ts'
+import type { PayloadOf, Rule } from './rule.ts'
+import { adjustTrust, TRUST_DELTA } from '../state/trust.ts'
 
 /**
  * The codes of the social actions that this rule treats specially. Each is a position in

@@ -6,12 +6,12 @@
  */
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { ChannelMessage } from '#shared/apps/channels'
-import type { Outbox } from '../outbox/outbox'
-import { isQueued, keyOf } from '../outbox/outboxStore'
-import type { OutboxEntry } from '../outbox/outboxStore'
-import type { SharedNode } from '../runningNode'
-import { roomLoss } from '../roomLoss'
-import type { AcceptedAction } from './types'
+import type { Outbox } from '../outbox/outbox.ts'
+import { isQueued, keyOf } from '../outbox/outboxStore.ts'
+import type { OutboxEntry } from '../outbox/outboxStore.ts'
+import type { SharedNode } from '../runningNode.ts'
+import { roomLoss } from '../roomLoss.ts'
+import type { AcceptedAction } from './types.ts'
 
 /** The most actions that one tab has pending in a channel. They take about two minutes at 2 s per block. */
 const MAX_PENDING_ACTIONS = 1024

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { encodeAction } from './actionText'
+import { encodeAction } from './actionText.ts'
 
 class Secretive {
   readonly #points = 3

@@ -1,7 +1,7 @@
 /** Encodes an action as the JSON text of a message, unless readers would then get something else. */
 import type { ApiResult } from '#shared/apiResult'
-import { badOption } from '../failures'
-import { isObject, kindOf, namedPropertyOf, tagOf } from './state/plainData'
+import { badOption } from '../failures.ts'
+import { isObject, kindOf, namedPropertyOf, tagOf } from './state/plainData.ts'
 
 /**
  * Names a value that JSON would change, with the remedy, or returns null.

@@ -1,6 +1,6 @@
 /** Changes a few globals while `apply` runs. It is synchronous, so no other code sees them. */
-import { printIfNew } from './printOnce'
-import { withoutHandles } from './state/trackedState'
+import { printIfNew } from './printOnce.ts'
+import { withoutHandles } from './state/trackedState.ts'
 
 type Restore = () => void
 

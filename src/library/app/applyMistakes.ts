@@ -1,7 +1,7 @@
 /** Tells the author of the usual mistakes in `apply`, each once. */
 import type { ChannelMessage } from '#shared/apps/channels'
-import { describeError } from '../failures'
-import { isObject, kindOf } from './state/plainData'
+import { describeError } from '../failures.ts'
+import { isObject, kindOf } from './state/plainData.ts'
 
 /** The most reports for one application, because a stranger can provoke a mistake with every action. */
 const MAX_REPORTS = 20

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { runInThisContext } from 'node:vm'
 import { expect, it } from 'vitest'
-import { sha256 } from '../sha256'
-import { StateMachine } from './stateMachine'
+import { sha256 } from '../sha256.ts'
+import { StateMachine } from './stateMachine.ts'
 
 const html = readFileSync(new URL('../../../public/examples/dice.html', import.meta.url), 'utf8')
 const source = html.slice(html.indexOf('// ---- The rules'), html.indexOf('// ---- The page'))

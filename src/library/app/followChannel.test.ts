@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { START_CURSOR } from '#shared/apps/channels'
-import { NodeListeners } from '../nodeListeners'
-import { followChannel } from './followChannel'
+import { NodeListeners } from '../nodeListeners.ts'
+import { followChannel } from './followChannel.ts'
 
 const failure = (code: string) => ({ ok: false, code, message: code })
 const PROGRESS = { ok: true, value: { messages: [], cursor: START_CURSOR, progress: { done: 1, total: 2 } } }

@@ -1,12 +1,12 @@
 /** Yields what a node reads from a channel, and retries through lost connections and restarts. */
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { ChannelCursor, ChannelStep } from '#shared/apps/channels'
-import { STOPPED } from '../failures'
-import type { NodeListeners } from '../nodeListeners'
-import type { NodeCalls, NodeFeed } from '../nodeSource'
-import type { NodeWaitOptions } from '../runningNode'
-import { waitFor, waitUntilCurrent } from '../waits'
-import { RepeatDetector } from './repeatDetector'
+import { STOPPED } from '../failures.ts'
+import type { NodeListeners } from '../nodeListeners.ts'
+import type { NodeCalls, NodeFeed } from '../nodeSource.ts'
+import type { NodeWaitOptions } from '../runningNode.ts'
+import { waitFor, waitUntilCurrent } from '../waits.ts'
+import { RepeatDetector } from './repeatDetector.ts'
 
 /** How often in a row the peers may withhold or forge the messages before that is reported. */
 const MAX_ATTEMPTS = 3

@@ -1,7 +1,7 @@
 /** Deals with objects that stand in several places of an application's `initial`, which is rarely meant. */
-import { GraphCopy } from './state/graphCopy'
-import { isObject, objectsIn } from './state/plainData'
-import { forEachElement } from './state/sparseArrays'
+import { GraphCopy } from './state/graphCopy.ts'
+import { isObject, objectsIn } from './state/plainData.ts'
+import { forEachElement } from './state/sparseArrays.ts'
 
 /** Maps each object to the first that holds it, and the root to undefined. */
 type Holders = Map<object, object | undefined>

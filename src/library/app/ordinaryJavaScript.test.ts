@@ -2,10 +2,10 @@
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { START_CURSOR } from '#shared/apps/channels'
-import { NodeListeners } from '../nodeListeners'
-import { Outbox } from '../outbox/outbox'
-import { followChannel } from './followChannel'
-import { openApp } from './openApp'
+import { NodeListeners } from '../nodeListeners.ts'
+import { Outbox } from '../outbox/outbox.ts'
+import { followChannel } from './followChannel.ts'
+import { openApp } from './openApp.ts'
 
 const KEYS = ['a', 'b', 'c', '2', '10', 'push', 'size']
 

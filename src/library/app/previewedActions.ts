@@ -1,7 +1,7 @@
 /** Others' actions that a watching copy of an application shows, although its own node has not seen them. */
 import type { ChannelMessage } from '#shared/apps/channels'
 import type { HalfAction } from '#shared/classroom/halfActions'
-import { parseAction } from './stateMachine'
+import { parseAction } from './stateMachine.ts'
 
 export type PreviewedAction = HalfAction & { name: string }
 

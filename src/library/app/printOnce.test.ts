@@ -1,7 +1,7 @@
 import { freeze } from 'immer'
 import { afterEach, expect, it, vi } from 'vitest'
-import { printIfNew } from './printOnce'
-import { StateMachine } from './stateMachine'
+import { printIfNew } from './printOnce.ts'
+import { StateMachine } from './stateMachine.ts'
 
 const input = action => ({ text: JSON.stringify(action), index: 0, name: 'Ada', sender: 'ab', seed: '' })
 

@@ -5,7 +5,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { StateMachine } from './stateMachine'
+import { StateMachine } from './stateMachine.ts'
 
 const RELEASES = { '0.6.0': 'b312a0f4', '0.7.0': '7d81f30b', '0.8.0': '3deaa5f0' }
 const NEW_TEAM = { score: 0 }

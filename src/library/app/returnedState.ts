@@ -1,7 +1,7 @@
 /** Tells the next state from a value that `apply` has returned by accident, which would replace all data. */
-import { cellOf } from './state/cell'
-import type { ActionRecord } from './state/cell'
-import { isObject, kindOf } from './state/plainData'
+import { cellOf } from './state/cell.ts'
+import type { ActionRecord } from './state/cell.ts'
+import { isObject, kindOf } from './state/plainData.ts'
 
 const REMEDY =
   'Return the whole next state or nothing, and throw an error to refuse an action. An arrow function without braces returns its expression, so add them.'

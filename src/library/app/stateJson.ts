@@ -1,4 +1,4 @@
-import { isSparse } from './state/sparseArrays'
+import { isSparse } from './state/sparseArrays.ts'
 
 /** Writes a state so that two copies can be compared. It includes what JSON would drop, refuse or repeat. */
 export function stateToJson(state: unknown): string {

@@ -1,7 +1,7 @@
 import { freeze } from 'immer'
 import { describe, expect, it, vi } from 'vitest'
-import { stateToJson } from './stateJson'
-import { StateMachine } from './stateMachine'
+import { stateToJson } from './stateJson.ts'
+import { StateMachine } from './stateMachine.ts'
 
 const BLOCK = { sender: 'ab', name: 'Ada', height: 1, time: 2, seed: '0123456789abcdef'.repeat(4) }
 

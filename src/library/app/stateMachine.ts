@@ -1,15 +1,15 @@
 /** Applies messages to an application's state, and undoes whatever a refused one has changed. */
 import type { ChannelMessage } from '#shared/apps/channels'
-import { withApplyGlobals } from './applyGlobals'
-import { ApplyMistakes } from './applyMistakes'
-import { prepareInitial } from './initialState'
-import { printingOnce } from './printOnce'
-import { checkReturned } from './returnedState'
-import type { ActionRecord } from './state/cell'
-import { callsHasOwnProperty } from './state/inheritance'
-import { isObject, kindOf } from './state/plainData'
-import { TrackedState } from './state/trackedState'
-import type { ActionContext, AppOptions } from './types'
+import { withApplyGlobals } from './applyGlobals.ts'
+import { ApplyMistakes } from './applyMistakes.ts'
+import { prepareInitial } from './initialState.ts'
+import { printingOnce } from './printOnce.ts'
+import { checkReturned } from './returnedState.ts'
+import type { ActionRecord } from './state/cell.ts'
+import { callsHasOwnProperty } from './state/inheritance.ts'
+import { isObject, kindOf } from './state/plainData.ts'
+import { TrackedState } from './state/trackedState.ts'
+import type { ActionContext, AppOptions } from './types.ts'
 
 /** A message from the channel, or a guess at a pending one. */
 export type Input = Pick<ChannelMessage, 'index' | 'sender' | 'name' | 'text' | 'height' | 'time' | 'seed'> & {

@@ -1,6 +1,6 @@
 /** The public types of `node.app`. */
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
-import type { NodeWaitOptions } from '../waitOptions'
+import type { NodeWaitOptions } from '../waitOptions.ts'
 
 /** What `apply` knows about an action. Every reader gets the same values. */
 export interface ActionContext {

@@ -1,8 +1,8 @@
 import 'fake-indexeddb/auto'
 import { expect, it, onTestFinished } from 'vitest'
-import { EMPTY_HEAD, randomId } from '../outbox/outboxStore'
-import type { OutboxEntry } from '../outbox/outboxStore'
-import { IdbOutboxStore } from './idbOutboxStore'
+import { EMPTY_HEAD, randomId } from '../outbox/outboxStore.ts'
+import type { OutboxEntry } from '../outbox/outboxStore.ts'
+import { IdbOutboxStore } from './idbOutboxStore.ts'
 
 const queued = (number: number): OutboxEntry => ({
   owner: 'a',

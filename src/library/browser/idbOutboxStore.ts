@@ -4,9 +4,9 @@
  * A phone can freeze a tab at any moment, and an open transaction would then block the others. So every
  * transaction makes all of its requests at once and commits, and needs nothing more from its tab.
  */
-import { commitAtOnce, hasName } from './idbCommit'
-import { EMPTY_HEAD, keyOf } from '../outbox/outboxStore'
-import type { EntryKey, OutboxEntry, OutboxHead, OutboxSharing, OutboxStore } from '../outbox/outboxStore'
+import { commitAtOnce, hasName } from './idbCommit.ts'
+import { EMPTY_HEAD, keyOf } from '../outbox/outboxStore.ts'
+import type { EntryKey, OutboxEntry, OutboxHead, OutboxSharing, OutboxStore } from '../outbox/outboxStore.ts'
 
 /** Increment this when the object stores or their rows change, and migrate the existing data. */
 const SCHEMA_VERSION = 1

@@ -5,8 +5,8 @@
 import type { ApiFailure } from '#shared/apiResult'
 import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from '#shared/workers/webAssembly'
 import { NODE_PATIENCE_MS, watchWorker } from '#shared/workers/workerWatch'
-import type { WorkerMessage } from './messages'
-import type { WorkerHandle, WorkerListener } from './remoteNode'
+import type { WorkerMessage } from './messages.ts'
+import type { WorkerHandle, WorkerListener } from './remoteNode.ts'
 
 /** The bundled workers/library.worker.ts, which scripts/build/browserLibrary.mjs inserts. */
 declare const __LIBRARY_WORKER__: string

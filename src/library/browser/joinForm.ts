@@ -1,9 +1,9 @@
 /** The form in which a visitor of an application's own page chooses a name. It has no styles, so the page's apply. */
 import { messageOf } from '#shared/text/errorMessage'
-import { badOption, errorOf } from '../failures'
-import type { RunningLightNode } from '../runningLightNode'
-import type { LightNodeOptions } from './options'
-import { withStorage } from './webStorage'
+import { badOption, errorOf } from '../failures.ts'
+import type { RunningLightNode } from '../runningLightNode.ts'
+import type { LightNodeOptions } from './options.ts'
+import { withStorage } from './webStorage.ts'
 
 export interface JoinFormOptions extends Omit<LightNodeOptions, 'name' | 'key'> {
   /** The selector of an empty element. It shows the form, and afterwards who has joined. */

@@ -3,9 +3,9 @@ import type { ApiResult } from '#shared/apiResult'
 import type { OwnTransaction } from '#shared/chain/lookups'
 import type { Status } from '#shared/views/status'
 import type { Update } from '#shared/views/update'
-import type { PinnedRoom } from '../discovery/pinnedRoom'
-import type { JoinOptions } from '../joinOptions'
-import type { LightNodeCalls } from '../nodeSource'
+import type { PinnedRoom } from '../discovery/pinnedRoom.ts'
+import type { JoinOptions } from '../joinOptions.ts'
+import type { LightNodeCalls } from '../nodeSource.ts'
 
 /** The options of `startNode`, with their defaults. */
 export interface WorkerOptions extends JoinOptions {

@@ -1,9 +1,9 @@
 /** The options of the browser's `startNode`, and the checks that need no worker. */
 import type { ApiResult } from '#shared/apiResult'
-import { badOption } from '../failures'
-import type { JoinOptions } from '../joinOptions'
-import { checkNodeOptions } from '../nodeOptions'
-import type { WorkerOptions } from './messages'
+import { badOption } from '../failures.ts'
+import type { JoinOptions } from '../joinOptions.ts'
+import { checkNodeOptions } from '../nodeOptions.ts'
+import type { WorkerOptions } from './messages.ts'
 
 export interface LightNodeOptions extends JoinOptions {
   /** A page always runs a light node. */

@@ -2,10 +2,10 @@ import { describe, expect, it, vi } from 'vitest'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { Update } from '#shared/views/update'
 import { LibraryService } from '#tab/library/libraryService'
-import type { LightNodeSource } from '../nodeSource'
-import type { Session, WorkerOptions } from './messages'
-import { RemoteNode } from './remoteNode'
-import type { WorkerListener } from './remoteNode'
+import type { LightNodeSource } from '../nodeSource.ts'
+import type { Session, WorkerOptions } from './messages.ts'
+import { RemoteNode } from './remoteNode.ts'
+import type { WorkerListener } from './remoteNode.ts'
 
 const SESSION = { slotName: 'slot 1' } as Session
 const TRANSFER = { kind: 'transfer', to: 'ab', amount: '1' } as const

@@ -5,11 +5,11 @@
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { Status } from '#shared/views/status'
 import type { Update } from '#shared/views/update'
-import { STOPPED } from '../failures'
-import { LIGHT_NODE_CALLS } from '../nodeSource'
-import type { LightNodeCalls, LightNodeSource } from '../nodeSource'
-import { copyArgument } from '../plainArguments'
-import type { Call, Session, Snapshot, WorkerCalls, WorkerMessage, WorkerOptions } from './messages'
+import { STOPPED } from '../failures.ts'
+import { LIGHT_NODE_CALLS } from '../nodeSource.ts'
+import type { LightNodeCalls, LightNodeSource } from '../nodeSource.ts'
+import { copyArgument } from '../plainArguments.ts'
+import type { Call, Session, Snapshot, WorkerCalls, WorkerMessage, WorkerOptions } from './messages.ts'
 
 /** The id of each worker's first call. */
 const START_ID = 0

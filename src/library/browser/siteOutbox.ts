@@ -1,11 +1,11 @@
 /** Opens the outbox that all tabs of a site share for one agent and room. */
 import type { Status } from '#shared/views/status'
-import type { OutboxOptions } from '../outbox/outbox'
-import { randomId } from '../outbox/outboxStore'
-import { IdbOutboxStore, outboxName } from './idbOutboxStore'
-import { UnloadBuffer } from './unloadBuffer'
-import type { BufferedOutbox } from './unloadBuffer'
-import { withStorage } from './webStorage'
+import type { OutboxOptions } from '../outbox/outbox.ts'
+import { randomId } from '../outbox/outboxStore.ts'
+import { IdbOutboxStore, outboxName } from './idbOutboxStore.ts'
+import { UnloadBuffer } from './unloadBuffer.ts'
+import type { BufferedOutbox } from './unloadBuffer.ts'
+import { withStorage } from './webStorage.ts'
 
 const TAB_KEY = 'quorumble/tab'
 

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { NodeListeners } from '../nodeListeners'
-import type { SendingNode } from '../nodeSource'
-import { Outbox } from '../outbox/outbox'
-import { PrivateOutboxStore } from '../outbox/privateStore'
-import { UnloadBuffer } from './unloadBuffer'
+import { NodeListeners } from '../nodeListeners.ts'
+import type { SendingNode } from '../nodeSource.ts'
+import { Outbox } from '../outbox/outbox.ts'
+import { PrivateOutboxStore } from '../outbox/privateStore.ts'
+import { UnloadBuffer } from './unloadBuffer.ts'
 
 /** A `Storage` whose only enumerable properties are its items. */
 class FakeStorage {

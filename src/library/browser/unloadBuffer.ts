@@ -2,9 +2,9 @@
  * Carries the entries that IndexedDB has not confirmed over the end of a page. Only `localStorage` can
  * be written synchronously, and a reload aborts any other write. The next tab to look moves them on.
  */
-import type { Outbox } from '../outbox/outbox'
-import type { OutboxEntry, OutboxStore } from '../outbox/outboxStore'
-import { withStorage } from './webStorage'
+import type { Outbox } from '../outbox/outbox.ts'
+import type { OutboxEntry, OutboxStore } from '../outbox/outboxStore.ts'
+import { withStorage } from './webStorage.ts'
 
 export type BufferedOutbox = Pick<Outbox, 'unstored' | 'refresh' | 'subscribe'>
 

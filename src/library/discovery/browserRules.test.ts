@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { likelyBrowserRule } from './browserRules'
-import { fetchRoom } from './fetchRoom'
+import { likelyBrowserRule } from './browserRules.ts'
+import { fetchRoom } from './fetchRoom.ts'
 
 const SECURE_PAGE = 'https://shop.example'
 

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:net'
 import { expect, it, onTestFinished } from 'vitest'
-import { fetchRoom } from './fetchRoom'
+import { fetchRoom } from './fetchRoom.ts'
 
 const BODY = '{"networkId":"'
 

@@ -11,7 +11,7 @@ import { newerRulesOf } from '#core/chain/newerRules'
 import { familyModule } from '#core/families/registry'
 import { networkIdOf } from '#core/crypto/signing'
 import { RULES_VERSION } from '#core/state/version'
-import { mayNeedPermission } from './browserRules'
+import { mayNeedPermission } from './browserRules.ts'
 
 /** Timeout of one request. A starting server responds at once, with 503, but TLS on slow Wi-Fi takes 9 to 12 s. */
 const REQUEST_TIMEOUT_MS = 20_000

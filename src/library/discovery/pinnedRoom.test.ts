@@ -7,8 +7,8 @@ import { Genesis } from '#core/schema'
 import { RULES_VERSION } from '#core/state/version'
 import { signerAt, TEST_TIME } from '#core/testing/network'
 import { MAX_RELAYS } from '#platform/libp2p/limits'
-import type { JoinOptions } from '../joinOptions'
-import { findPinnedRoom, MAX_JOIN_SERVERS } from './pinnedRoom'
+import type { JoinOptions } from '../joinOptions.ts'
+import { findPinnedRoom, MAX_JOIN_SERVERS } from './pinnedRoom.ts'
 
 function room(name: string) {
   const founders = [{ publicKey: signerAt(0).publicKey, name }]

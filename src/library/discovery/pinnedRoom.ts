@@ -1,9 +1,9 @@
 /** Finds a light node's room at the first of its servers that responds with the room that the user trusts. */
 import { relayAddressAt, serverFolder } from '#shared/serverUrl'
 import type { Checkpoint } from '#shared/views/light'
-import type { JoinOptions } from '../joinOptions'
-import { fetchRoom, JoinError, nameOf, parseServerAddress, roomIdInLink } from './fetchRoom'
-import type { Room } from './fetchRoom'
+import type { JoinOptions } from '../joinOptions.ts'
+import { fetchRoom, JoinError, nameOf, parseServerAddress, roomIdInLink } from './fetchRoom.ts'
+import type { Room } from './fetchRoom.ts'
 
 /** The most servers that `join` may list. A node keeps connections to no more relays than this. */
 export const MAX_JOIN_SERVERS = 4

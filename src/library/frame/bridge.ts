@@ -1,15 +1,15 @@
 /** Stands in for `/quorumble.js` in an application's frame. It runs before the file's own scripts. */
-import { describeRoom } from '../browser/describeRoom'
-import { sha256 } from '../sha256'
-import { explainRestrictions } from './explainRestrictions'
-import { forwardConsole } from './forwardConsole'
-import { BRIDGE_GLOBAL } from './framedDocument'
-import { frameNode } from './frameNode'
-import { readSettings } from './frameSettings'
-import { frameStorage } from './frameStorage'
-import { HostLink } from './hostLink'
-import type { FrameMessage, HostMessage } from './messages'
-import { RateLimit } from './rateLimit'
+import { describeRoom } from '../browser/describeRoom.ts'
+import { sha256 } from '../sha256.ts'
+import { explainRestrictions } from './explainRestrictions.ts'
+import { forwardConsole } from './forwardConsole.ts'
+import { BRIDGE_GLOBAL } from './framedDocument.ts'
+import { frameNode } from './frameNode.ts'
+import { readSettings } from './frameSettings.ts'
+import { frameStorage } from './frameStorage.ts'
+import { HostLink } from './hostLink.ts'
+import type { FrameMessage, HostMessage } from './messages.ts'
+import { RateLimit } from './rateLimit.ts'
 
 /** Nobody can read more, and a loop of `alert` or `console.log` must not stall the page. */
 const MAX_NOTICES_PER_SECOND = 100

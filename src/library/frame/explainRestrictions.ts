@@ -2,11 +2,11 @@
  * Tells an application's author about uncaught errors, and its user about what the sandbox has refused. None of this
  * is a defence: the browser enforces the sandbox whether or not these handlers are in place.
  */
-import { describeError } from '../failures'
-import type { FrameSettings } from './frameSettings'
-import { locateProblem } from './locateProblem'
-import type { BlockedFeature, FrameMessage } from './messages'
-import { hideSecureFeatures, supplyMissingFeatures } from './plainHttp'
+import { describeError } from '../failures.ts'
+import type { FrameSettings } from './frameSettings.ts'
+import { locateProblem } from './locateProblem.ts'
+import type { BlockedFeature, FrameMessage } from './messages.ts'
+import { hideSecureFeatures, supplyMissingFeatures } from './plainHttp.ts'
 
 type Block = (feature: BlockedFeature) => void
 

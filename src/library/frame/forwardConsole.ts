@@ -1,7 +1,7 @@
 /** Copies what a file prints to the page, because an author may not know how to find a frame's console. */
-import { CONSOLE_METHODS } from '../app/applyGlobals'
-import { printIfNew } from '../app/printOnce'
-import { stateToJson } from '../app/stateJson'
+import { CONSOLE_METHODS } from '../app/applyGlobals.ts'
+import { printIfNew } from '../app/printOnce.ts'
+import { stateToJson } from '../app/stateJson.ts'
 
 function describe(value: unknown): string {
   if (typeof value !== 'object' || value === null || value instanceof Error) return String(value)

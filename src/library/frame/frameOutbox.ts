@@ -1,9 +1,9 @@
 /** A frame's copy of its launch's entries in the page's outbox, which signs and stores the actions. */
 import type { Post } from '#shared/apps/outbox'
-import type { ActionOutbox } from '../app/actionSender'
-import { keyOf } from '../outbox/outboxStore'
-import type { OutboxEntry } from '../outbox/outboxStore'
-import type { FrameMessage } from './messages'
+import type { ActionOutbox } from '../app/actionSender.ts'
+import { keyOf } from '../outbox/outboxStore.ts'
+import type { OutboxEntry } from '../outbox/outboxStore.ts'
+import type { FrameMessage } from './messages.ts'
 
 export class FrameOutbox implements ActionOutbox {
   readonly #open = new Map<string, OutboxEntry>()

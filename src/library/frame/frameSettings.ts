@@ -1,5 +1,5 @@
 /** What the bridge must know before the file's first script runs, which is too early for a message. */
-import type { StoredEntries } from './storedEntries'
+import type { StoredEntries } from './storedEntries.ts'
 
 export interface FrameSettings {
   /** Whether an author is watching, who wants the console's output. */

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import { MAX_APP_STORE_LENGTH } from '#shared/apps/apps'
-import { frameStorage } from './frameStorage'
+import { frameStorage } from './frameStorage.ts'
 
 it('behaves like a browser’s storage, and saves the changes of one task together', async () => {
   const save = vi.fn()

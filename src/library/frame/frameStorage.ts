@@ -1,8 +1,8 @@
 /** Stands in for `localStorage`, which a frame without an origin lacks. The page keeps the contents. */
 import { MAX_APP_STORE_LENGTH } from '#shared/apps/apps'
-import type { FrameMessage, StoredMessage } from './messages'
-import { changesBetween, fitsStore } from './storedEntries'
-import type { StoreChange, StoredEntries } from './storedEntries'
+import type { FrameMessage, StoredMessage } from './messages.ts'
+import { changesBetween, fitsStore } from './storedEntries.ts'
+import type { StoreChange, StoredEntries } from './storedEntries.ts'
 
 interface FrameStorage {
   storage: Storage

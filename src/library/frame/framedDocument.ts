@@ -1,6 +1,6 @@
 /** Prepares an application's file for its frame, so that its import of the library gets the bridge. */
-import { SETTINGS_GLOBAL } from './frameSettings'
-import type { FrameSettings } from './frameSettings'
+import { SETTINGS_GLOBAL } from './frameSettings.ts'
+import type { FrameSettings } from './frameSettings.ts'
 
 /** The global through which the bridge hands its exports to the module that the file imports. */
 export const BRIDGE_GLOBAL = '__quorumble'

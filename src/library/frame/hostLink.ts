@@ -1,12 +1,12 @@
 /** A frame's end of the connection to the page. It offers the page's messages as a node would. */
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { ChannelStep } from '#shared/apps/channels'
-import { STOPPED } from '../failures'
-import { SliceFeed } from '../sliceFeed'
-import type { Slices } from '../sliceFeed'
-import { FrameOutbox } from './frameOutbox'
-import type { FrameMessage, FramePlace, HostMessage, RoomFacts, Welcome } from './messages'
-import { PreviewList } from './previewList'
+import { STOPPED } from '../failures.ts'
+import { SliceFeed } from '../sliceFeed.ts'
+import type { Slices } from '../sliceFeed.ts'
+import { FrameOutbox } from './frameOutbox.ts'
+import type { FrameMessage, FramePlace, HostMessage, RoomFacts, Welcome } from './messages.ts'
+import { PreviewList } from './previewList.ts'
 
 type ReaderMessage = Extract<HostMessage, { reader: number }>
 

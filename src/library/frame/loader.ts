@@ -4,8 +4,8 @@
  * no policy. This document is the parent that has one.
  */
 import { APP_POLICY, APP_SANDBOX } from '#shared/apps/appSandbox'
-import { framedDocument } from './framedDocument'
-import type { FrameFile } from './frameSettings'
+import { framedDocument } from './framedDocument.ts'
+import type { FrameFile } from './frameSettings.ts'
 
 /** The code of bridge.ts, which scripts/build/appFrame.mjs supplies. */
 declare const __APP_BRIDGE__: string

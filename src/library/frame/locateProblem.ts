@@ -1,5 +1,5 @@
 /** Finds the place in an application's file that an error's report is about. */
-import { readSettings } from './frameSettings'
+import { readSettings } from './frameSettings.ts'
 
 interface LocatedProblem {
   text: string

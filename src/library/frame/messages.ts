@@ -9,10 +9,10 @@ import type { ChannelStep } from '#shared/apps/channels'
 import { Integer } from '#shared/parse'
 import type { FinalHead } from '#shared/views/light'
 import type { Status } from '#shared/views/status'
-import type { PreviewedAction } from '../app/previewedActions'
-import type { OutboxEntry } from '../outbox/outboxStore'
-import { fitsStore } from './storedEntries'
-import type { StoredEntries } from './storedEntries'
+import type { PreviewedAction } from '../app/previewedActions.ts'
+import type { OutboxEntry } from '../outbox/outboxStore.ts'
+import { fitsStore } from './storedEntries.ts'
+import type { StoredEntries } from './storedEntries.ts'
 
 /** The page keeps this many characters of any text from a frame. It is far more than an action can have. */
 const MAX_TEXT_LENGTH = 4096

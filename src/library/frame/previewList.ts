@@ -1,4 +1,4 @@
-import type { PreviewedAction, PreviewFeed } from '../app/previewedActions'
+import type { PreviewedAction, PreviewFeed } from '../app/previewedActions.ts'
 
 /** Holds the previewed actions on either side of a frame's boundary. */
 export class PreviewList implements PreviewFeed {

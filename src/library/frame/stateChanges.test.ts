@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { stateChanges } from './stateChanges'
+import { stateChanges } from './stateChanges.ts'
 
 it.each([
   ['{"a":[1,2]}', '{"a":[1,2]}', ''],

@@ -2,11 +2,11 @@
 import type { BlockView } from '#shared/views/chain'
 import type { FinalHead } from '#shared/views/light'
 import type { Status } from '#shared/views/status'
-import type { ActionOutbox } from '../app/actionSender'
-import type { FollowChannel } from '../app/followChannel'
-import type { PreviewFeed } from '../app/previewedActions'
-import type { RoomFacts } from '../frame/messages'
-import type { LaunchChannels } from './launchChannels'
+import type { ActionOutbox } from '../app/actionSender.ts'
+import type { FollowChannel } from '../app/followChannel.ts'
+import type { PreviewFeed } from '../app/previewedActions.ts'
+import type { RoomFacts } from '../frame/messages.ts'
+import type { LaunchChannels } from './launchChannels.ts'
 
 export interface AppSource {
   /** Each field stays the same object until it changes. */

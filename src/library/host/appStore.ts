@@ -1,11 +1,11 @@
 /** Keeps the contents of an application's `localStorage` on the page's side. */
-import type { FrameMessage, StoredMessage } from '../frame/messages'
-import { changesBetween } from '../frame/storedEntries'
-import type { StoredEntries } from '../frame/storedEntries'
+import type { FrameMessage, StoredMessage } from '../frame/messages.ts'
+import { changesBetween } from '../frame/storedEntries.ts'
+import type { StoredEntries } from '../frame/storedEntries.ts'
 
-export { StoredEntriesSchema } from '../frame/messages'
-export { changesBetween, fitsStore } from '../frame/storedEntries'
-export type { StoreChange, StoredEntries } from '../frame/storedEntries'
+export { StoredEntriesSchema } from '../frame/messages.ts'
+export { changesBetween, fitsStore } from '../frame/storedEntries.ts'
+export type { StoreChange, StoredEntries } from '../frame/storedEntries.ts'
 
 export interface AppStore {
   /** Returns the same list until the next write or change. */

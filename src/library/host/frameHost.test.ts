@@ -4,11 +4,11 @@ import { problemOf } from '#app/apps/frameProblems'
 import { openClass } from '#app/session/openClass.svelte.js'
 import { MAX_APP_CHANNELS, MAX_APP_PENDING_ACTIONS } from '#shared/apps/apps'
 import { START_CURSOR } from '#shared/apps/channels'
-import { frameNode } from '../frame/frameNode'
-import { HostLink } from '../frame/hostLink'
-import { FrameHost } from './frameHost'
-import { LaunchChannels } from './launchChannels'
-import { WorkerSource } from './workerSource'
+import { frameNode } from '../frame/frameNode.ts'
+import { HostLink } from '../frame/hostLink.ts'
+import { FrameHost } from './frameHost.ts'
+import { LaunchChannels } from './launchChannels.ts'
+import { WorkerSource } from './workerSource.ts'
 
 const STATUS = {
   publicKey: 'aa',

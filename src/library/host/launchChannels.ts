@@ -1,7 +1,7 @@
 /** Confines an application to the channels of its launch. */
 import type { ApiResult } from '#shared/apiResult'
 import { MAX_APP_CHANNELS } from '#shared/apps/apps'
-import type { OutboxEntry } from '../outbox/outboxStore'
+import type { OutboxEntry } from '../outbox/outboxStore.ts'
 
 const OWN_NAME = /^[A-Za-z0-9][\w.-]*$/
 

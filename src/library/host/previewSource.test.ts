@@ -1,13 +1,13 @@
 /** Runs an application on a source with previewed actions, through a real message channel. */
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { START_CURSOR } from '#shared/apps/channels'
-import type { PreviewedAction } from '../app/previewedActions'
-import { frameNode } from '../frame/frameNode'
-import { HostLink } from '../frame/hostLink'
-import type { AppSource } from './appSource'
-import { FrameHost } from './frameHost'
-import { LaunchChannels } from './launchChannels'
-import { PreviewSource } from './previewSource'
+import type { PreviewedAction } from '../app/previewedActions.ts'
+import { frameNode } from '../frame/frameNode.ts'
+import { HostLink } from '../frame/hostLink.ts'
+import type { AppSource } from './appSource.ts'
+import { FrameHost } from './frameHost.ts'
+import { LaunchChannels } from './launchChannels.ts'
+import { PreviewSource } from './previewSource.ts'
 
 const STATUS = { publicKey: 'server', name: 'Server', isCurrent: true, divergence: null, finalHeight: 1 }
 const SHARED = { sender: 'anna', name: 'Anna', nonce: 4, text: '"shared"', index: 0, height: 1, time: 0, seed: '' }

@@ -1,9 +1,9 @@
 /** Adds previewed actions to a source, so that several frames can show different futures of one final state. */
-import type { FollowChannel } from '../app/followChannel'
-import type { PreviewedAction, PreviewFeed } from '../app/previewedActions'
-import type { RoomFacts } from '../frame/messages'
-import { PreviewList } from '../frame/previewList'
-import type { AppSource } from './appSource'
+import type { FollowChannel } from '../app/followChannel.ts'
+import type { PreviewedAction, PreviewFeed } from '../app/previewedActions.ts'
+import type { RoomFacts } from '../frame/messages.ts'
+import { PreviewList } from '../frame/previewList.ts'
+import type { AppSource } from './appSource.ts'
 
 export class PreviewSource implements AppSource {
   readonly outbox = null

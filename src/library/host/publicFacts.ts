@@ -1,6 +1,6 @@
 /** An application can reach the outside through WebRTC, so the page tells it only what is public in the room. */
 import type { Status } from '#shared/views/status'
-import type { Member } from '../frame/messages'
+import type { Member } from '../frame/messages.ts'
 
 /**
  * Leaves out what describes the device and its connections. The name is the one on the chain, because the node's own

@@ -2,9 +2,9 @@
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import { START_CURSOR } from '#shared/apps/channels'
 import type { ChannelMessage, ChannelStep } from '#shared/apps/channels'
-import { STOPPED } from '../failures'
-import type { RoomFacts } from '../frame/messages'
-import type { AppSource } from './appSource'
+import { STOPPED } from '../failures.ts'
+import type { RoomFacts } from '../frame/messages.ts'
+import type { AppSource } from './appSource.ts'
 
 export interface RecordedAction {
   /** The application's own name for the channel, without a launch. */

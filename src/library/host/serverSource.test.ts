@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { ServerSource } from './serverSource'
+import { ServerSource } from './serverSource.ts'
 
 const EARLY = { index: 0, height: 3, sender: 'aa', name: 'Ada' }
 const LATE = { index: 1, height: 5, sender: 'bb', name: 'Ben' }

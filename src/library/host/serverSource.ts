@@ -7,10 +7,10 @@ import { START_CURSOR } from '#shared/apps/channels'
 import type { ChannelPage, ChannelStep } from '#shared/apps/channels'
 import type { BlockView } from '#shared/views/chain'
 import type { Status } from '#shared/views/status'
-import { STOPPED } from '../failures'
-import type { Member, RoomFacts } from '../frame/messages'
-import { headOf, withConnection } from './appSource'
-import type { AppSource } from './appSource'
+import { STOPPED } from '../failures.ts'
+import type { Member, RoomFacts } from '../frame/messages.ts'
+import { headOf, withConnection } from './appSource.ts'
+import type { AppSource } from './appSource.ts'
 
 /** How often the server is asked, so that the projector is hardly behind the phones. */
 const POLL_MS = 300

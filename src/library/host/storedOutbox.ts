@@ -1,7 +1,7 @@
 import type { Status } from '#shared/views/status'
-import { IdbOutboxStore, pageOutboxName } from '../browser/idbOutboxStore'
-import { UnloadBuffer } from '../browser/unloadBuffer'
-import type { OutboxStore } from '../outbox/outboxStore'
+import { IdbOutboxStore, pageOutboxName } from '../browser/idbOutboxStore.ts'
+import { UnloadBuffer } from '../browser/unloadBuffer.ts'
+import type { OutboxStore } from '../outbox/outboxStore.ts'
 
 /**
  * Stores the pending actions of a tab's own agent. It leaves out the store's `sharing`, because only this tab

@@ -4,7 +4,7 @@
  */
 import type { ApiFailure } from '#shared/apiResult'
 import type { Status } from '#shared/views/status'
-import type { SendingNode } from '../nodeSource'
+import type { SendingNode } from '../nodeSource.ts'
 
 /** The final blocks within which a pending transaction gets into the chain, including those already proposed. */
 const SETTLING_BLOCKS = 3

@@ -1,7 +1,7 @@
 /** Compares an outbox's entries with its node's journal, in both directions. */
 import type { OwnTransaction } from '#shared/chain/lookups'
 import type { Adoption, TransactionOutcome } from '#shared/apps/outbox'
-import type { OutboxEntry } from './outboxStore'
+import type { OutboxEntry } from './outboxStore.ts'
 
 function outcomeOf(own: OwnTransaction): TransactionOutcome | null {
   if (own.status === 'pending') return null

@@ -1,6 +1,6 @@
 /** The store of an outbox that shares it with no other. It holds the open entries in memory. */
-import { EMPTY_HEAD, keyOf } from './outboxStore'
-import type { OutboxEntry, OutboxHead, OutboxStore } from './outboxStore'
+import { EMPTY_HEAD, keyOf } from './outboxStore.ts'
+import type { OutboxEntry, OutboxHead, OutboxStore } from './outboxStore.ts'
 
 export interface OutboxContents {
   head: OutboxHead

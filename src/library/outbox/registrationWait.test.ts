@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { RegistrationWait } from './registrationWait'
+import { RegistrationWait } from './registrationWait.ts'
 
 afterEach(() => vi.useRealTimers())
 

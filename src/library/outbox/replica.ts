@@ -2,8 +2,8 @@
  * An outbox's copy of the open entries in its store. While the store fails, the copy carries on alone,
  * because a full disk must not stop a payment. Only one `sync` or `commit` may run at a time.
  */
-import { EMPTY_HEAD, isQueued, keyOf } from './outboxStore'
-import type { EntryKey, OutboxEntry, OutboxStore, Refusal } from './outboxStore'
+import { EMPTY_HEAD, isQueued, keyOf } from './outboxStore.ts'
+import type { EntryKey, OutboxEntry, OutboxStore, Refusal } from './outboxStore.ts'
 
 /** The receipts that an outbox keeps below its oldest open entry, for the other tabs that have sent them. */
 const KEPT_RECEIPTS = 1024

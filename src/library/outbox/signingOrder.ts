@@ -1,5 +1,5 @@
 /** Decides which queued actions are signed next. */
-import type { OutboxEntry } from './outboxStore'
+import type { OutboxEntry } from './outboxStore.ts'
 
 /**
  * Each tab's actions keep their order. The next one always comes from the tab with the fewest signed

@@ -2,8 +2,8 @@
 import type { TransactionIntent } from '#shared/api'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { Submission } from '#shared/chain/intents'
-import { copyArgument } from '../plainArguments'
-import type { OutboxEntry } from './outboxStore'
+import { copyArgument } from '../plainArguments.ts'
+import type { OutboxEntry } from './outboxStore.ts'
 
 /** The most calls of `submit` that wait to be signed. */
 const MAX_WAITING_SUBMISSIONS = 1024

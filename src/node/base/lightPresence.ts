@@ -6,7 +6,7 @@ import { cachedHex } from '#core/encoding/bytes'
 import { AGENT_LEFT } from '#core/schema'
 import type { AgentRecord } from '#core/schema'
 import { hasLightMark } from '#core/transactions/lightMark'
-import type { PeerBook } from './peerBook'
+import type { PeerBook } from './peerBook.ts'
 
 /**
  * Without a server's list, a light node counts as present for this many blocks after its last

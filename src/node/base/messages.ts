@@ -13,9 +13,9 @@ import type { Result } from '#core/result'
 import type { ChainConfig, SharesPayload, Transaction } from '#core/schema'
 import type { DecodedOpinion } from '#core/opinions/opinion'
 import type { MessageName, MessageOf } from '#core/encoding/wire'
-import type { Outcome } from './transactionOutcome'
-import type { ClaimReceipt, NetworkSnapshot } from './turnReports'
-import type { CommitBatch, Feed, PeerId, StoredBlock, StoredChunk, Topic } from '../ports'
+import type { Outcome } from './transactionOutcome.ts'
+import type { ClaimReceipt, NetworkSnapshot } from './turnReports.ts'
+import type { CommitBatch, Feed, PeerId, StoredBlock, StoredChunk, Topic } from '../ports.ts'
 
 declare const verified: unique symbol
 /** A message that has been decoded, is within its size limits and has only valid signatures. */

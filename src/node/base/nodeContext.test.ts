@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
 import { createNetwork, TEST_TIME } from '#core/testing/network'
-import { NodeCore } from '../full/nodeCore'
+import { NodeCore } from '../full/nodeCore.ts'
 
 const MINUTE_MS = 60_000
 

@@ -3,8 +3,8 @@
  */
 import { MAX_REQUESTS } from '#core/limits'
 import type { MessageOf } from '#core/encoding/wire'
-import type { GossipName, RequestName, SharedEffect } from './messages'
-import type { PeerId, Topic } from '../ports'
+import type { GossipName, RequestName, SharedEffect } from './messages.ts'
+import type { PeerId, Topic } from '../ports.ts'
 
 /** A request that has not been answered yet. */
 export interface SentRequest {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Random } from '#sim/engine/random'
-import { PeerBook } from './peerBook'
+import { PeerBook } from './peerBook.ts'
 
 const hello = (key: number, finalHeight: number) => ({
   protocolMajor: 1,

@@ -6,7 +6,7 @@ import { cachedHex } from '#core/encoding/bytes'
 import { MAX_KNOWN_PEERS } from '#core/limits'
 import { ROLE_LIGHT } from '#core/schema'
 import type { Hello, Presence } from '#core/schema'
-import type { PeerId } from '../ports'
+import type { PeerId } from '../ports.ts'
 
 export interface PeerState {
   peer: PeerId

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Random } from '#sim/engine/random'
-import { RoomClock } from './roomClock'
+import { RoomClock } from './roomClock.ts'
 
 /** Builds a clock sample with the sender's time and final height. */
 const sample = (time: number, finalHeight = 1) => ({ time, finalHeight })

@@ -20,7 +20,7 @@
  */
 import type { Presence } from '#core/schema'
 import type { ValidatorSet } from '#core/state/worldState'
-import { AgentIndex } from './agentIndex'
+import { AgentIndex } from './agentIndex.ts'
 
 /** Offsets up to this size are not corrected, because network latency could explain them. */
 const TOLERANCE_MS = 300

@@ -7,7 +7,7 @@ import { MAX_ORPHANS, MAX_PROPOSALS_PER_HEIGHT, MAX_REQUESTS } from '#core/limit
 import { CheckpointPayload } from '#core/schema'
 import { createNetwork, makeBlock, signerAt } from '#core/testing/network'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
-import { NodeCore } from '../full/nodeCore'
+import { NodeCore } from '../full/nodeCore.ts'
 
 const authority = signerAt(0)
 const numbered = (number: number) => Uint8Array.of(1, number >> 8, number, ...new Uint8Array(29))

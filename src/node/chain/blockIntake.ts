@@ -10,9 +10,9 @@ import type { Failure } from '#core/result'
 import type { Announce, Block } from '#core/schema'
 import { blockHash, transactionRoot } from '#core/crypto/signing'
 import { isAuthority } from '#core/transactions/rule'
-import type { RecoveryCheckpoints } from './recoveryCheckpoints'
-import type { NodeContext } from '../base/nodeContext'
-import type { PeerId } from '../ports'
+import type { RecoveryCheckpoints } from './recoveryCheckpoints.ts'
+import type { NodeContext } from '../base/nodeContext.ts'
+import type { PeerId } from '../ports.ts'
 
 interface Orphan {
   announce: Announce

@@ -8,7 +8,7 @@ import type { BlockEntry, BlockTree } from '#core/chain/blockTree'
 import { decode } from '#core/encoding/codec'
 import { Transaction } from '#core/schema'
 import { payloadOf } from '#core/transactions/dispatcher'
-import type { Stored } from '../ports'
+import type { Stored } from '../ports.ts'
 
 export function checkpointHeightsIn(transactions: readonly Transaction[]): number[] {
   return transactions.flatMap(transaction => payloadOf(transaction, 'reanchor')?.height ?? [])

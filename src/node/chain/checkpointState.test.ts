@@ -5,8 +5,8 @@ import { signTransaction } from '#core/crypto/signing'
 import { CheckpointPayload } from '#core/schema'
 import { createNetwork, makeBlock, signerAt } from '#core/testing/network'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
-import { assertInvariants } from './checkpointState'
-import type { CheckpointState } from './checkpointState'
+import { assertInvariants } from './checkpointState.ts'
+import type { CheckpointState } from './checkpointState.ts'
 
 const network = createNetwork(4)
 

@@ -6,8 +6,8 @@ import { CheckpointPayload } from '#core/schema'
 import type { Transaction } from '#core/schema'
 import { addBlock, createNetwork, makeBlock, signerAt } from '#core/testing/network'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
-import type { CheckpointState } from './checkpointState'
-import { classifyCheckpoint } from './classifyCheckpoint'
+import type { CheckpointState } from './checkpointState.ts'
+import { classifyCheckpoint } from './classifyCheckpoint.ts'
 
 const AUTHORITY = signerAt(9)
 

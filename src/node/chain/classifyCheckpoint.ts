@@ -7,7 +7,7 @@ import type { Failure } from '#core/result'
 import { CheckpointPayload } from '#core/schema'
 import type { Genesis, Transaction } from '#core/schema'
 import { isAuthority } from '#core/transactions/rule'
-import type { ApplicableCheckpoint, AppliedCheckpoint, CheckpointState } from './checkpointState'
+import type { ApplicableCheckpoint, AppliedCheckpoint, CheckpointState } from './checkpointState.ts'
 
 /** The queries that a verdict depends on. `stateOf` may execute a block, whose result the tree caches. */
 interface ChainView {

@@ -16,7 +16,7 @@ import { spaceOf } from '#core/state/provedSpace'
 import type { WorldState } from '#core/state/worldState'
 import { isAuthority } from '#core/transactions/rule'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
-import type { NodeContext } from '../base/nodeContext'
+import type { NodeContext } from '../base/nodeContext.ts'
 
 /**
  * The input for a new recovery checkpoint: the block to declare final, and the agents to leave out

@@ -16,14 +16,14 @@ import {
   TX_REGISTER,
   TX_VOTE_EVIDENCE
 } from '#core/transactions/dispatcher'
-import { storedBlock } from '../storage/storedBlock'
-import type { RecoveryCheckpoints } from './recoveryCheckpoints'
-import { restoreCheckpointLabels } from './checkpointLabels'
-import type { NodeContext } from '../base/nodeContext'
-import type { CoreEvent } from '../base/messages'
-import { EMPTY_BATCH } from '../ports'
-import type { CommitBatch, Stored, StoredStateHeader } from '../ports'
-import { socialTransactionsForFeed } from '../base/socialTransactions'
+import { storedBlock } from '../storage/storedBlock.ts'
+import type { RecoveryCheckpoints } from './recoveryCheckpoints.ts'
+import { restoreCheckpointLabels } from './checkpointLabels.ts'
+import type { NodeContext } from '../base/nodeContext.ts'
+import type { CoreEvent } from '../base/messages.ts'
+import { EMPTY_BATCH } from '../ports.ts'
+import type { CommitBatch, Stored, StoredStateHeader } from '../ports.ts'
+import { socialTransactionsForFeed } from '../base/socialTransactions.ts'
 
 const keyOf = ({ kind, hash, parent }: VoteRow): string => `${kind}/${hash}/${parent}`
 

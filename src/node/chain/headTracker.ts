@@ -5,9 +5,9 @@
 import type { BlockEntry } from '#core/chain/blockTree'
 import { nextContext, transactionRules } from '#core/chain/execute'
 import { TX_HEARTBEAT } from '#core/transactions/dispatcher'
-import type { PeerContact } from '../network/peerContact'
-import type { NodeContext } from '../base/nodeContext'
-import { heartbeatLag } from '../transactions/ownTransactions'
+import type { PeerContact } from '../network/peerContact.ts'
+import type { NodeContext } from '../base/nodeContext.ts'
+import { heartbeatLag } from '../transactions/ownTransactions.ts'
 
 export class HeadTracker {
   #stalled = false

@@ -10,9 +10,9 @@ import { signTransaction } from '#core/crypto/signing'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
 import { signerAt } from '#core/testing/network'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import type { GossipName, Verified } from '../base/messages'
+import type { GossipName, Verified } from '../base/messages.ts'
 import type { MessageOf } from '#core/encoding/wire'
-import { TestCluster } from '../testing/testCluster'
+import { TestCluster } from '../testing/testCluster.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const AUTHORITY = signerAt(9)

@@ -7,7 +7,7 @@ import { fromUtf8, toHex, utf8 } from '#core/encoding/bytes'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 import { CHANNEL_NAME_RULE, channelRulesRejection, isChannelName } from '#core/transactions/post'
-import { idOf } from '../transactions/journal'
+import { idOf } from '../transactions/journal.ts'
 
 /** A batch whose messages may have their transactions' ids. Only those tell equal messages of one key and nonce apart. */
 export type IdentifiedBatch = Omit<Batch, 'posts'> & { posts: (Batch['posts'][number] & { id?: string })[] }

@@ -5,8 +5,8 @@ import { utf8 } from '#core/encoding/bytes'
 import { ok } from '#core/result'
 import { findChannel, writeChannel } from '#core/state/channels'
 import { Room } from '#core/testing/room'
-import { ChannelReader } from './channelReader'
-import { ChannelService } from './channelService'
+import { ChannelReader } from './channelReader.ts'
+import { ChannelService } from './channelService.ts'
 
 const ID = channelId(utf8('a'))
 

@@ -14,11 +14,11 @@ import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
 import { fail, ok } from '#core/result'
 import type { Failure, Result } from '#core/result'
 import { mayHaveReplaced } from '#core/state/channels'
-import { isBadSignature } from '../network/ingress'
-import type { PeerId } from '../ports'
-import { messagesOf, withIds } from './channelMessages'
-import type { IdentifiedBatch } from './channelMessages'
-import type { ChannelSource } from './channelSource'
+import { isBadSignature } from '../network/ingress.ts'
+import type { PeerId } from '../ports.ts'
+import { messagesOf, withIds } from './channelMessages.ts'
+import type { IdentifiedBatch } from './channelMessages.ts'
+import type { ChannelSource } from './channelSource.ts'
 
 /** The most peers that are asked for the same messages before the reader reports a failure. */
 const MAX_PEERS = 8

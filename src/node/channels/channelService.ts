@@ -11,7 +11,7 @@ import { cachedHex, equalBytes, fromHex } from '#core/encoding/bytes'
 import { CHANNEL_IDLE_MS } from '#core/limits'
 import type { Block } from '#core/schema'
 import { channelHeads, findChannel, mayHaveReplaced } from '#core/state/channels'
-import { ChannelLog } from './channelLog'
+import { ChannelLog } from './channelLog.ts'
 
 /**
  * The memory for the messages of all channels, on a server and on another node. The channel that was

@@ -3,8 +3,8 @@ import type { ChannelCursor } from '#shared/apps/channels'
 import type { ProvedChannel } from '#core/channels/channelProof'
 import type { ChannelRequest, SignedChannelReply } from '#core/channels/schema'
 import type { Result } from '#core/result'
-import type { PeerId } from '../ports'
-import type { IdentifiedBatch } from './channelMessages'
+import type { PeerId } from '../ports.ts'
+import type { IdentifiedBatch } from './channelMessages.ts'
 
 export interface ChannelSource {
   /** The newest final block that the node trusts. */

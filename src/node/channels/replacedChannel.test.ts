@@ -7,10 +7,10 @@ import { CHANNEL_IDLE_MS, MAX_CHANNELS_PER_AGENT } from '#core/limits'
 import { fail, ok } from '#core/result'
 import { makeBlock } from '#core/testing/network'
 import { Room } from '#core/testing/room'
-import { ChannelQueries } from '../runtime/lookups/channelQueries'
-import { storedBlock } from '../storage/storedBlock'
-import { ChannelReader } from './channelReader'
-import { ChannelService } from './channelService'
+import { ChannelQueries } from '../runtime/lookups/channelQueries.ts'
+import { storedBlock } from '../storage/storedBlock.ts'
+import { ChannelReader } from './channelReader.ts'
+import { ChannelService } from './channelService.ts'
 
 const room = new Room(4, { schemaVersion: 11 })
 const blocks = [0, 1].map(agent => room.submit(room.post(agent, 'auction', 'bid')).mine().tip)

@@ -10,9 +10,9 @@ import { encodeMessage } from '#core/encoding/wire'
 import { fail, ok } from '#core/result'
 import type { Transaction } from '#core/schema'
 import { Room } from '#core/testing/room'
-import { Ingress, isRejection } from '../network/ingress'
-import { ChannelReader } from './channelReader'
-import { ChannelService } from './channelService'
+import { Ingress, isRejection } from '../network/ingress.ts'
+import { ChannelReader } from './channelReader.ts'
+import { ChannelService } from './channelService.ts'
 
 const ID = channelId(utf8('a'))
 const NO_SIGNATURE = new Uint8Array(64)

@@ -3,19 +3,19 @@
  * finalised blocks or because state sync has downloaded a newer state.
  */
 import type { ConsensusAction } from '#core/consensus/rankedRounds'
-import type { RecoveryCheckpoints } from '../chain/recoveryCheckpoints'
-import type { BlockIntake } from '../chain/blockIntake'
-import type { BlockEvaluator } from '../voting/blockEvaluator'
-import type { NodeContext } from '../base/nodeContext'
-import type { Finality } from '../chain/finality'
-import type { LightService } from '../lightServer/lightService'
-import type { MempoolKeeper } from '../transactions/mempoolKeeper'
-import type { OwnTransactions } from '../transactions/ownTransactions'
-import type { SnapshotManager } from '../storage/snapshotManager'
-import type { FeedWriter } from '../sync/feedWriter'
-import type { StateSync } from '../sync/stateSync'
-import type { TurnTracker } from '../production/turnTracker'
-import type { GossipHandler } from './gossipHandler'
+import type { RecoveryCheckpoints } from '../chain/recoveryCheckpoints.ts'
+import type { BlockIntake } from '../chain/blockIntake.ts'
+import type { BlockEvaluator } from '../voting/blockEvaluator.ts'
+import type { NodeContext } from '../base/nodeContext.ts'
+import type { Finality } from '../chain/finality.ts'
+import type { LightService } from '../lightServer/lightService.ts'
+import type { MempoolKeeper } from '../transactions/mempoolKeeper.ts'
+import type { OwnTransactions } from '../transactions/ownTransactions.ts'
+import type { SnapshotManager } from '../storage/snapshotManager.ts'
+import type { FeedWriter } from '../sync/feedWriter.ts'
+import type { StateSync } from '../sync/stateSync.ts'
+import type { TurnTracker } from '../production/turnTracker.ts'
+import type { GossipHandler } from './gossipHandler.ts'
 
 interface Parts {
   context: NodeContext

@@ -9,9 +9,9 @@ import { createSyncVerifier } from '#core/crypto/verifier'
 import { vision } from '#core/families/vision/rules'
 import { playgroundConfig } from '#core/chain/genesis'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { miningView } from '../views/miningView'
-import { TestCluster } from '../testing/testCluster'
-import { statusView } from '../views/nodeViews'
+import { miningView } from '../views/miningView.ts'
+import { TestCluster } from '../testing/testCluster.ts'
+import { statusView } from '../views/nodeViews.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const environment = { peerId: '', name: '', role: 'full' as const, peers: [], storeSound: true, version: '' }

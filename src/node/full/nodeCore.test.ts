@@ -11,11 +11,11 @@ import { TX_TRANSFER } from '#core/transactions/dispatcher'
 import { makeBlock, signerAt, TEST_TIME } from '#core/testing/network'
 import { decodeMessage, messageBytes } from '#core/encoding/wire'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { SNAPSHOT_EVERY } from '../storage/snapshotManager'
-import { NodeCore } from './nodeCore'
-import type { Stored } from '../ports'
-import { TestCluster } from '../testing/testCluster'
-import { transferOf } from '../transactions/payloads'
+import { SNAPSHOT_EVERY } from '../storage/snapshotManager.ts'
+import { NodeCore } from './nodeCore.ts'
+import type { Stored } from '../ports.ts'
+import { TestCluster } from '../testing/testCluster.ts'
+import { transferOf } from '../transactions/payloads.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const PARAMETERS = { minCommittee: 1, heartbeatTtl: 100_000 } satisfies Partial<Genesis>

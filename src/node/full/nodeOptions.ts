@@ -6,10 +6,10 @@ import type { RankedRoundsOptions } from '#core/consensus/rankedRounds'
 import type { Signer } from '#core/crypto/ed25519'
 import type { Genesis } from '#core/schema'
 import type { Personality } from '#core/opinions/personalities'
-import type { OrphanLimits } from '../chain/blockIntake'
-import type { RecoveryCoordinator } from '../recovery/coordinator'
-import type { RecoveryOptions } from '../recovery/coordinator'
-import type { AgentIndex } from '../base/agentIndex'
+import type { OrphanLimits } from '../chain/blockIntake.ts'
+import type { RecoveryCoordinator } from '../recovery/coordinator.ts'
+import type { RecoveryOptions } from '../recovery/coordinator.ts'
+import type { AgentIndex } from '../base/agentIndex.ts'
 
 export interface NodeOptions extends RecoveryOptions {
   genesis: Genesis

@@ -1,7 +1,7 @@
 /** The first entry of a recording, from which a replay opens the same core. */
 import type { RecoveryMode } from '#core/consensus/recoveryMode'
 import type { Personality } from '#core/opinions/personalities'
-import type { Stored } from '../ports'
+import type { Stored } from '../ports.ts'
 
 /** The inputs with which a core was opened, so that a recording can reproduce the start. */
 export interface Opening {

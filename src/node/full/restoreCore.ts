@@ -1,7 +1,7 @@
 import type { Result } from '#core/result'
-import type { StoredChain } from '../ports'
-import { NodeCore } from './nodeCore'
-import type { NodeOptions } from './nodeOptions'
+import type { StoredChain } from '../ports.ts'
+import { NodeCore } from './nodeCore.ts'
+import type { NodeOptions } from './nodeOptions.ts'
 
 /**
  * Opens a full node's core on what its store holds. The runtime, the simulator and the test cluster

@@ -4,10 +4,10 @@ import { createSyncVerifier } from '#core/crypto/verifier'
 import { defaultPersonality } from '#core/opinions/personalities'
 import { signerAt } from '#core/testing/network'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { TestCluster } from '../testing/testCluster'
-import type { TestStore } from '../testing/testStore'
-import { transferOf } from '../transactions/payloads'
-import { pauseView } from '../views/pauseView'
+import { TestCluster } from '../testing/testCluster.ts'
+import type { TestStore } from '../testing/testStore.ts'
+import { transferOf } from '../transactions/payloads.ts'
+import { pauseView } from '../views/pauseView.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 

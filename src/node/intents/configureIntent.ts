@@ -4,8 +4,8 @@
  */
 import type { ApiFailure } from '#shared/apiResult'
 import { checkConfig, configWith, FAMILIES, familyModule } from '#core/families/registry'
-import type { Intent } from '../base/messages'
-import { reject } from './intentFields'
+import type { Intent } from '../base/messages.ts'
+import { reject } from './intentFields.ts'
 
 export interface RequestedConfiguration {
   readonly family: string

@@ -20,9 +20,9 @@ import { getNode } from '#core/encoding/ssz'
 import { CONFLICT_CLASH, CONFLICT_DIVERGENT, CONFLICT_INCONSISTENT } from '#core/state/conflicts'
 import { TX_CONFLICT } from '#core/transactions/dispatcher'
 import type { WorldState } from '#core/state/worldState'
-import { reject } from './intentFields'
-import { composeIntent } from '../transactions/payloads'
-import type { ComposedIntent } from '../transactions/payloads'
+import { reject } from './intentFields.ts'
+import { composeIntent } from '../transactions/payloads.ts'
+import type { ComposedIntent } from '../transactions/payloads.ts'
 
 const conflict = (kind: number, evidence: Uint8Array): ComposedIntent =>
   composeIntent(TX_CONFLICT, ConflictPayload, { kind, evidence })

@@ -9,9 +9,9 @@ import type { CustomKind } from '#core/state/customKind'
 import { CUSTOM_KINDS } from '#core/state/customRegistry'
 import { namesAPoll, poll, POLL_ANSWER } from '#core/state/poll'
 import { TX_CUSTOM } from '#core/transactions/dispatcher'
-import type { Intent } from '../base/messages'
-import { composeIntent } from '../transactions/payloads'
-import { field, reject } from './intentFields'
+import type { Intent } from '../base/messages.ts'
+import { composeIntent } from '../transactions/payloads.ts'
+import { field, reject } from './intentFields.ts'
 
 export const CUSTOM_KIND_FIELD = field(
   raw => CUSTOM_KINDS.find(({ name }) => name === raw),

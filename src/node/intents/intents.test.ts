@@ -11,9 +11,9 @@ import { Room } from '#core/testing/room'
 import { signTransaction } from '#core/crypto/signing'
 import type { TransactionIntent } from '#shared/api'
 import type { MemeDraft } from '#shared/social/memes'
-import { describeTransaction } from '../views/transactionSentences'
-import { parseIntent } from './intents'
-import type { Requester, INTENT_SPECS } from './intents'
+import { describeTransaction } from '../views/transactionSentences.ts'
+import { parseIntent } from './intents.ts'
+import type { Requester, INTENT_SPECS } from './intents.ts'
 
 const room = new Room(4)
 const key = (founder: number) => toHex(room.key(founder))

@@ -59,14 +59,14 @@ import {
 } from '#core/transactions/dispatcher'
 import type { WorldState } from '#core/state/worldState'
 import { PERSONALITY_CUSTOM, PERSONALITY_TYPES } from '#core/opinions/personalities'
-import { stateAt } from '../queries/findBlock'
-import type { Intent } from '../base/messages'
-import type { NodeCore } from '../full/nodeCore'
-import { payloadOfDraft } from '../social/memeContent'
-import { configureIntent } from './configureIntent'
-import { CUSTOM_KIND_FIELD, customIntent, POLL_NEEDED } from './customIntent'
-import { MEME_DRAFT_FIELD } from './memeDraftField'
-import { clashEvidence, divergenceEvidence, falseClaimEvidence } from './conflictEvidence'
+import { stateAt } from '../queries/findBlock.ts'
+import type { Intent } from '../base/messages.ts'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { payloadOfDraft } from '../social/memeContent.ts'
+import { configureIntent } from './configureIntent.ts'
+import { CUSTOM_KIND_FIELD, customIntent, POLL_NEEDED } from './customIntent.ts'
+import { MEME_DRAFT_FIELD } from './memeDraftField.ts'
+import { clashEvidence, divergenceEvidence, falseClaimEvidence } from './conflictEvidence.ts'
 import {
   bytes,
   dictionary,
@@ -82,10 +82,10 @@ import {
   thousandths,
   utf8Text,
   unsignedInteger
-} from './intentFields'
-import type { Field, ValuesOf } from './intentFields'
-import { composeIntent, transferOf } from '../transactions/payloads'
-import { apiFailure } from './rejectionMessages'
+} from './intentFields.ts'
+import type { Field, ValuesOf } from './intentFields.ts'
+import { composeIntent, transferOf } from '../transactions/payloads.ts'
+import { apiFailure } from './rejectionMessages.ts'
 
 /** The agent that is requesting a transaction. */
 export interface Requester {

@@ -3,8 +3,8 @@
  * later, in social/memeContent.ts.
  */
 import type { MemeDraft, MemeLayer, MemeContentView } from '#shared/social/memes'
-import { field, listOf, optional, objectOf, text } from './intentFields'
-import type { Reader } from './intentFields'
+import { field, listOf, optional, objectOf, text } from './intentFields.ts'
+import type { Reader } from './intentFields.ts'
 
 const number: Reader<number> = raw => (typeof raw === 'number' ? raw : undefined)
 const placement = { x: number, y: number, size: number, turn: number, colour: number }

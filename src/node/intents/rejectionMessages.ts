@@ -1,7 +1,7 @@
 /** Converts an internal failure into an API failure with a human-readable message. */
 import type { ApiFailure } from '#shared/apiResult'
 import type { Failure } from '#core/result'
-import { ACCOUNT_UNPROVED } from '../base/accountUnproved'
+import { ACCOUNT_UNPROVED } from '../base/accountUnproved.ts'
 
 export function apiFailure(failure: Failure): ApiFailure {
   if (failure === ACCOUNT_UNPROVED) return { ok: false, code: failure.code, message: failure.detail }

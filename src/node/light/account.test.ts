@@ -12,12 +12,12 @@ import type { Block } from '#core/schema'
 import { signerAt } from '#core/testing/network'
 import { decodeMessage, encodeMessage } from '#core/encoding/wire'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { apiFailure } from '../intents/rejectionMessages'
-import { TestLightNode } from '../testing/testLightNode'
-import type { Tamper } from '../testing/testLightNode'
-import { TestCluster } from '../testing/testCluster'
-import { idOf } from '../transactions/journal'
-import { transferOf } from '../transactions/payloads'
+import { apiFailure } from '../intents/rejectionMessages.ts'
+import { TestLightNode } from '../testing/testLightNode.ts'
+import type { Tamper } from '../testing/testLightNode.ts'
+import { TestCluster } from '../testing/testCluster.ts'
+import { idOf } from '../transactions/journal.ts'
+import { transferOf } from '../transactions/payloads.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const LIGHT = 50

@@ -10,11 +10,11 @@ import { MAX_REQUESTED_AGENTS } from '#core/proofs/proofSchema'
 import { AGENTS_PATH } from '#core/proofs/prove'
 import type { Result } from '#core/result'
 import type { AgentRecord } from '#core/schema'
-import type { PeerId } from '../ports'
-import type { LightContext } from './lightContext'
-import type { LookupQueue } from './lookupQueue'
-import type { LookupResult } from './messages'
-import type { TrustTracker } from './trustTracker'
+import type { PeerId } from '../ports.ts'
+import type { LightContext } from './lightContext.ts'
+import type { LookupQueue } from './lookupQueue.ts'
+import type { LookupResult } from './messages.ts'
+import type { TrustTracker } from './trustTracker.ts'
 
 /** The largest registry that is fetched repeatedly. It takes 16 kB. */
 const MAX_WHOLE_REGISTRY = 64

@@ -5,9 +5,9 @@ import { makeStateHeader } from '#core/light/stateHeader'
 import { addBlock, certificateFor, createNetwork, makeBlock, signerAt } from '#core/testing/network'
 import { PROTOCOL_MAJOR } from '#core/encoding/wire'
 import type { MessageOf } from '#core/encoding/wire'
-import type { ReplyName, Verified } from '../base/messages'
-import { LightCore } from './lightCore'
-import type { LightEffect } from './messages'
+import type { ReplyName, Verified } from '../base/messages.ts'
+import { LightCore } from './lightCore.ts'
+import type { LightEffect } from './messages.ts'
 
 /**
  * The ids of eight peers. A light node cannot tell which of them keep all old blocks, because

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ClockSkewEstimator } from './clockSkewEstimator'
+import { ClockSkewEstimator } from './clockSkewEstimator.ts'
 
 const INTERVAL_MS = 2000
 const START = 1_800_000_000_000

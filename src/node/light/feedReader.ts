@@ -6,9 +6,9 @@ import { equalBytes } from '#core/encoding/bytes'
 import { blockHash } from '#core/crypto/signing'
 import { headerOfUpdate } from '#core/light/headerUpdate'
 import type { HeaderUpdate } from '#core/light/headerUpdate'
-import type { PeerId } from '../ports'
-import type { LightContext } from './lightContext'
-import type { TrustTracker } from './trustTracker'
+import type { PeerId } from '../ports.ts'
+import type { LightContext } from './lightContext.ts'
+import type { TrustTracker } from './trustTracker.ts'
 
 /** The most updates that wait. They cover the longest time for which a request can be in flight at 2 s per block. */
 const MAX_WAITING_UPDATES = 8

@@ -7,8 +7,8 @@ import { toHex } from '#core/encoding/bytes'
 import { AGENT_LEFT } from '#core/schema'
 import { Hall } from '#core/testing/hall'
 import { compose, signerAt } from '#core/testing/network'
-import { HallFollower, HallServer } from '../testing/hallServer'
-import { lightAgents, lightChain, lightStatus } from '../views/lightViews'
+import { HallFollower, HallServer } from '../testing/hallServer.ts'
+import { lightAgents, lightChain, lightStatus } from '../views/lightViews.ts'
 
 const LIGHT = 5000
 

@@ -11,10 +11,10 @@ import { AGENT_LEFT } from '#core/schema'
 import { HIGHEST_UPGRADE, RULES_VERSION } from '#core/state/version'
 import { signerAt } from '#core/testing/network'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import type { RequestName } from '../base/messages'
-import { TestCluster } from '../testing/testCluster'
-import { TestLightNode } from '../testing/testLightNode'
-import { transferOf } from '../transactions/payloads'
+import type { RequestName } from '../base/messages.ts'
+import { TestCluster } from '../testing/testCluster.ts'
+import { TestLightNode } from '../testing/testLightNode.ts'
+import { transferOf } from '../transactions/payloads.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 

@@ -11,10 +11,10 @@ import { addBlock, certificateFor, createNetwork, makeBlock, signerAt } from '#c
 import { PROTOCOL_MAJOR } from '#core/encoding/wire'
 import type { MessageOf } from '#core/encoding/wire'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import type { ReplyName, Verified } from '../base/messages'
-import { formatForkFile } from './forkFile'
-import { LightCore } from './lightCore'
-import type { LightEffect } from './messages'
+import type { ReplyName, Verified } from '../base/messages.ts'
+import { formatForkFile } from './forkFile.ts'
+import { LightCore } from './lightCore.ts'
+import type { LightEffect } from './messages.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const network = createNetwork(4)

@@ -9,7 +9,7 @@ import { checkProof } from '#core/proofs/checkProofFile'
 import { buildProofFile } from '#core/proofs/proofFile'
 import type { ValidatorEntry } from '#core/schema'
 import { createLightChain, finalisedBy, headerOver, withSets } from '#core/testing/lightChain'
-import { HeaderChain } from './headerChain'
+import { HeaderChain } from './headerChain.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: null })
 

@@ -1,5 +1,5 @@
-import type { IngressContext } from '../network/ingress'
-import type { LightCore } from './lightCore'
+import type { IngressContext } from '../network/ingress.ts'
+import type { LightCore } from './lightCore.ts'
 
 /** A light node accepts no votes or proposals, so its ingress knows no validator sets or agents. */
 export const lightIngressContext = (core: LightCore): IngressContext => ({

@@ -8,12 +8,12 @@ import { equalBytes, toHex } from '#core/encoding/bytes'
 import { isHinted } from '#core/light/headerUpdate'
 import type { HeaderUpdate } from '#core/light/headerUpdate'
 import { fail } from '#core/result'
-import type { IdentifiedBatch } from '../channels/channelMessages'
-import type { ChannelSource } from '../channels/channelSource'
-import type { PeerId } from '../ports'
-import type { Account } from './account'
-import type { LightContext } from './lightContext'
-import type { TrustTracker } from './trustTracker'
+import type { IdentifiedBatch } from '../channels/channelMessages.ts'
+import type { ChannelSource } from '../channels/channelSource.ts'
+import type { PeerId } from '../ports.ts'
+import type { Account } from './account.ts'
+import type { LightContext } from './lightContext.ts'
+import type { TrustTracker } from './trustTracker.ts'
 
 /** Hints are not proved, so a light node asks about a channel at least once in this many blocks. */
 const REFRESH_BLOCKS = 16

@@ -9,10 +9,10 @@ import type { AgentRecord, Genesis } from '#core/schema'
 import { signerAt } from '#core/testing/network'
 import { decodeMessage, encodeMessage } from '#core/encoding/wire'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { TestLightNode } from '../testing/testLightNode'
-import type { Tamper } from '../testing/testLightNode'
-import { TestCluster } from '../testing/testCluster'
-import { transferOf } from '../transactions/payloads'
+import { TestLightNode } from '../testing/testLightNode.ts'
+import type { Tamper } from '../testing/testLightNode.ts'
+import { TestCluster } from '../testing/testCluster.ts'
+import { transferOf } from '../transactions/payloads.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const PARAMETERS = { minCommittee: 1, heartbeatTtl: 100_000 } satisfies Partial<Genesis>

@@ -10,7 +10,7 @@ import type { BlockVerdict } from '#core/proofs/blockWitness'
 import type { BlockWitness, WitnessRequest } from '#core/proofs/blockWitnessSchema'
 import type { Block, Transaction } from '#core/schema'
 import type { StateProof } from '#core/proofs/proofSchema'
-import type { Input, SharedEffect } from '../base/messages'
+import type { Input, SharedEffect } from '../base/messages.ts'
 
 export type LightInput =
   | Extract<Input, { type: 'tick' | 'feed' | 'request' | 'reply' | 'links' | 'submit' | 'adopt' }>

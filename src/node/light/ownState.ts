@@ -8,12 +8,12 @@ import type { HeaderUpdate } from '#core/light/headerUpdate'
 import { parsePath } from '#core/proofs/subject'
 import type { Result } from '#core/result'
 import type { AgentRecord, ChainConfig } from '#core/schema'
-import type { PeerId } from '../ports'
-import type { Account } from './account'
-import type { LightContext } from './lightContext'
-import type { LookupQueue } from './lookupQueue'
-import type { LookupResult } from './messages'
-import type { TrustTracker } from './trustTracker'
+import type { PeerId } from '../ports.ts'
+import type { Account } from './account.ts'
+import type { LightContext } from './lightContext.ts'
+import type { LookupQueue } from './lookupQueue.ts'
+import type { LookupResult } from './messages.ts'
+import type { TrustTracker } from './trustTracker.ts'
 
 const CONFIG_PATH = ['blocks', 'config', 'active']
 /** The number of blocks between two proofs of the configuration for a node that gets no hints. */

@@ -2,7 +2,7 @@
  * Decides when a light node asks for the newest head. A thousand nodes see the same events at the same
  * time, so every delay has jitter, and delays grow while the answers bring nothing new.
  */
-import type { LightContext } from './lightContext'
+import type { LightContext } from './lightContext.ts'
 
 /** The longest time between two polls, however slow the room is. Its block interval may have changed. */
 export const MAX_POLL_INTERVAL_MS = 60_000

@@ -12,12 +12,12 @@ import { recentMemes } from '#core/state/memes'
 import { signerAt } from '#core/testing/network'
 import { decodeMessage, encodeMessage } from '#core/encoding/wire'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { SocialViewCache } from '../social/socialView'
-import { TestLightNode } from '../testing/testLightNode'
-import type { Tamper } from '../testing/testLightNode'
-import { TestCluster } from '../testing/testCluster'
-import { requesterOf, parseIntent } from '../intents/intents'
-import { LightSocial } from '../views/lightSocial'
+import { SocialViewCache } from '../social/socialView.ts'
+import { TestLightNode } from '../testing/testLightNode.ts'
+import type { Tamper } from '../testing/testLightNode.ts'
+import { TestCluster } from '../testing/testCluster.ts'
+import { requesterOf, parseIntent } from '../intents/intents.ts'
+import { LightSocial } from '../views/lightSocial.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const LIGHT = 50

@@ -7,12 +7,12 @@ import { cachedHex } from '#core/encoding/bytes'
 import type { Block, Header, Transaction } from '#core/schema'
 import { blockHash } from '#core/crypto/signing'
 import { OFFER_BLOCKS } from '#core/state/alliances'
-import type { PeerId } from '../ports'
-import { isShownByLightNodes, socialTransactionsForFeed } from '../base/socialTransactions'
+import type { PeerId } from '../ports.ts'
+import { isShownByLightNodes, socialTransactionsForFeed } from '../base/socialTransactions.ts'
 import { TX_MEME, TX_REACT } from '#core/transactions/dispatcher'
-import type { LightContext } from './lightContext'
-import { blocksLeadTo } from './blockLinks'
-import type { VerifiedBlock } from './headerChain'
+import type { LightContext } from './lightContext.ts'
+import { blocksLeadTo } from './blockLinks.ts'
+import type { VerifiedBlock } from './headerChain.ts'
 
 /** The number of blocks per request. They fit into one reply even when they are full of memes. */
 const BLOCKS_PER_REQUEST = 32

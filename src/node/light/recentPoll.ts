@@ -4,7 +4,7 @@ import { PollAction } from '#core/schema'
 import type { PollMemory } from '#core/schema'
 import { poll } from '#core/state/poll'
 import { payloadOf } from '#core/transactions/dispatcher'
-import type { LightCore } from './lightCore'
+import type { LightCore } from './lightCore.ts'
 
 /**
  * Reconstructs the current poll from recent transactions. The poll rules identify agents by

@@ -10,8 +10,8 @@ import { fail } from '#core/result'
 import type { Failure } from '#core/result'
 import type { Transaction } from '#core/schema'
 import { STATE_ERRORS } from '#core/transactions/rule'
-import type { PeerId } from '../ports'
-import type { LightContext } from './lightContext'
+import type { PeerId } from '../ports.ts'
+import type { LightContext } from './lightContext.ts'
 
 /**
  * The final blocks for which peers must go on rejecting a transaction. Meanwhile what it needs, such as its

@@ -4,9 +4,9 @@ import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'
 import { signerAt } from '#core/testing/network'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { TestCluster } from '../testing/testCluster'
-import { TestLightNode } from '../testing/testLightNode'
-import { lightStatus } from '../views/lightViews'
+import { TestCluster } from '../testing/testCluster.ts'
+import { TestLightNode } from '../testing/testLightNode.ts'
+import { lightStatus } from '../views/lightViews.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const BACKUP_MS = 10_000

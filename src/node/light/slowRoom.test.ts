@@ -6,8 +6,8 @@ import { DAY_MS, encodeParameters } from '#core/families/midnight/parameters'
 import { midnight } from '#core/families/midnight/rules'
 import { playgroundConfig } from '#core/chain/genesis'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { TestLightNode } from '../testing/testLightNode'
-import { TestCluster } from '../testing/testCluster'
+import { TestLightNode } from '../testing/testLightNode.ts'
+import { TestCluster } from '../testing/testCluster.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { TENTATIVE_AFTER_SLOTS } from '#core/consensus/rankedRounds'
-import { StallDetector } from './stallDetector'
+import { StallDetector } from './stallDetector.ts'
 
 const TIMING = { blockIntervalMs: 2000, slotMs: 1000 }
 const STALL_MS = 4 * TIMING.blockIntervalMs + TENTATIVE_AFTER_SLOTS * TIMING.slotMs

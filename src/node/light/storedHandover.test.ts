@@ -8,9 +8,9 @@ import { proveValue, recentRecordPath } from '#core/proofs/prove'
 import { State } from '#core/schema'
 import { finalisedBy, headerOver, withSets } from '#core/testing/lightChain'
 import { signerAt } from '#core/testing/network'
-import { handoverGossip } from '../testing/storedHandover'
-import { TestCluster } from '../testing/testCluster'
-import { TestLightNode } from '../testing/testLightNode'
+import { handoverGossip } from '../testing/storedHandover.ts'
+import { TestCluster } from '../testing/testCluster.ts'
+import { TestLightNode } from '../testing/testLightNode.ts'
 
 const LIAR = 1
 const parameters = { authority: signerAt(0).publicKey, anchored: 1, minCommittee: 4, heartbeatTtl: 100_000 }

@@ -10,9 +10,9 @@ import { finalisedBy } from '#core/testing/lightChain'
 import { compose, signerAt } from '#core/testing/network'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { TX_TRANSFER } from '#core/transactions/dispatcher'
-import { TestCluster } from '../testing/testCluster'
-import { TestLightNode } from '../testing/testLightNode'
-import { transferOf } from '../transactions/payloads'
+import { TestCluster } from '../testing/testCluster.ts'
+import { TestLightNode } from '../testing/testLightNode.ts'
+import { transferOf } from '../transactions/payloads.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const server = signerAt(0)

@@ -16,11 +16,11 @@ import { assert, fail } from '#core/result'
 import type { Failure } from '#core/result'
 import type { BlockRecord, Header } from '#core/schema'
 import { blockHash } from '#core/crypto/signing'
-import { historiesCanConflict } from '../network/historyConflicts'
-import type { PeerId } from '../ports'
-import type { LightContext } from './lightContext'
-import type { CheckpointError } from './messages'
-import { HeaderChain } from './headerChain'
+import { historiesCanConflict } from '../network/historyConflicts.ts'
+import type { PeerId } from '../ports.ts'
+import type { LightContext } from './lightContext.ts'
+import type { CheckpointError } from './messages.ts'
+import { HeaderChain } from './headerChain.ts'
 
 /** The checkpoint is reported as unavailable once this many peers have failed to serve it. */
 const MAX_CHECKPOINT_MISSES = 3

@@ -7,9 +7,9 @@ import type { HeaderUpdate } from '#core/light/headerUpdate'
 import type { StateHeader } from '#core/light/schema'
 import { proveAgents } from '#core/proofs/agentRecords'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
-import { isShownByLightNodes } from '../base/socialTransactions'
-import { agentsNamedIn } from '../storage/blockSubjects'
-import type { ProvableState } from './stateHeaderIndex'
+import { isShownByLightNodes } from '../base/socialTransactions.ts'
+import { agentsNamedIn } from '../storage/blockSubjects.ts'
+import type { ProvableState } from './stateHeaderIndex.ts'
 
 export class HeaderFeed {
   #previous: StateHeader | null = null

@@ -12,8 +12,8 @@ import { equalSets, isVouchedFor } from '#core/light/stateHeader'
 import type { InspectedHeader, TrustedState } from '#core/light/stateHeader'
 import type { Features } from '#core/state/version'
 import type { ValidatorSet } from '#core/state/worldState'
-import type { StoredStateHeader } from '../ports'
-import { MAX_RETAINED_HEADERS } from '../storage/store/stateHeaders'
+import type { StoredStateHeader } from '../ports.ts'
+import { MAX_RETAINED_HEADERS } from '../storage/store/stateHeaders.ts'
 
 /** Without `thinnedHeaders`, a room retains a header for each change of its sets until it has this many. */
 const MAX_UNTHINNED_HEADERS = 512

@@ -12,10 +12,10 @@ import type { Genesis } from '#core/schema'
 import { signerAt } from '#core/testing/network'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import type { NodeCore } from '../full/nodeCore'
-import { TestCluster } from '../testing/testCluster'
-import { proofOf, proofReply } from '../queries/proofService'
-import { transferOf } from '../transactions/payloads'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { TestCluster } from '../testing/testCluster.ts'
+import { proofOf, proofReply } from '../queries/proofService.ts'
+import { transferOf } from '../transactions/payloads.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 

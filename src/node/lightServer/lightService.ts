@@ -13,12 +13,12 @@ import { proveAgents } from '#core/proofs/agentRecords'
 import type { ValuesReply } from '#core/proofs/proofSchema'
 import { noValues, proveValues } from '#core/proofs/stateValues'
 import type { Certificate } from '#core/schema'
-import type { NodeContext } from '../base/nodeContext'
-import type { StoredStateHeader } from '../ports'
-import { CheckpointHeaders } from './checkpointHeaders'
-import { HeaderFeed } from './headerFeed'
-import { StateHeaderIndex } from './stateHeaderIndex'
-import type { ProvableState } from './stateHeaderIndex'
+import type { NodeContext } from '../base/nodeContext.ts'
+import type { StoredStateHeader } from '../ports.ts'
+import { CheckpointHeaders } from './checkpointHeaders.ts'
+import { HeaderFeed } from './headerFeed.ts'
+import { StateHeaderIndex } from './stateHeaderIndex.ts'
+import type { ProvableState } from './stateHeaderIndex.ts'
 
 export class LightService {
   readonly #context: NodeContext

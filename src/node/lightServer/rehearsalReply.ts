@@ -3,9 +3,9 @@ import { utf8 } from '#core/encoding/bytes'
 import type { Transaction } from '#core/schema'
 import { TX_REGISTER } from '#core/transactions/dispatcher'
 import type { RehearsalReply } from '#core/transactions/rehearsalSchema'
-import type { NodeContext } from '../base/nodeContext'
-import { agentsNamedIn } from '../storage/blockSubjects'
-import { byNonce, Rehearsal } from '../transactions/rehearsal'
+import type { NodeContext } from '../base/nodeContext.ts'
+import { agentsNamedIn } from '../storage/blockSubjects.ts'
+import { byNonce, Rehearsal } from '../transactions/rehearsal.ts'
 
 type Chain = Pick<NodeContext, 'mempool' | 'rules' | 'tip' | 'tree'>
 

@@ -19,9 +19,9 @@ import type { HeaderQuery } from '#core/light/headerSync'
 import type { BlockEntry } from '#core/chain/blockTree'
 import type { Certificate, Genesis, Transaction } from '#core/schema'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
-import type { StoredStateHeader } from '../ports'
-import { fromStoredHeaders } from '../storage/storedHeaders'
-import { HeaderLadder } from './headerLadder'
+import type { StoredStateHeader } from '../ports.ts'
+import { fromStoredHeaders } from '../storage/storedHeaders.ts'
+import { HeaderLadder } from './headerLadder.ts'
 
 /** The most paths that are cached until the next final block. Newcomers all ask for the same few. */
 const MAX_CACHED_PATHS = 32

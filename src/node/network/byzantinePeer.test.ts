@@ -21,10 +21,10 @@ import { taggedHash } from '#core/crypto/hash'
 import { encodeMessage, PROTOCOL_MAJOR } from '#core/encoding/wire'
 import type { MessageOf } from '#core/encoding/wire'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { Ingress, isRejection } from './ingress'
-import type { Effect, GossipName, Input, ReplyName, Verified } from '../base/messages'
-import { NodeCore } from '../full/nodeCore'
-import { TestCluster } from '../testing/testCluster'
+import { Ingress, isRejection } from './ingress.ts'
+import type { Effect, GossipName, Input, ReplyName, Verified } from '../base/messages.ts'
+import { NodeCore } from '../full/nodeCore.ts'
+import { TestCluster } from '../testing/testCluster.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const PARAMETERS = { minCommittee: 1, heartbeatTtl: 100_000 }

@@ -30,14 +30,14 @@ import {
   PEER_BYTES_PER_SECOND,
   readGossip,
   LazyMessage
-} from './ingress'
-import type { OpenedMessage, Rejection } from './ingress'
+} from './ingress.ts'
+import type { OpenedMessage, Rejection } from './ingress.ts'
 import { Fallback } from '#core/consensus/fallback'
 import { signFallbackStatus } from '#core/consensus/fallbackMessages'
-import { REQUEST_NAMES, TOPIC_KINDS } from '../base/messages'
-import type { GossipName } from '../base/messages'
-import { TOPICS } from '../ports'
-import type { Topic } from '../ports'
+import { REQUEST_NAMES, TOPIC_KINDS } from '../base/messages.ts'
+import type { GossipName } from '../base/messages.ts'
+import { TOPICS } from '../ports.ts'
+import type { Topic } from '../ports.ts'
 
 const FINAL = 10
 const network = createNetwork(4)

@@ -32,10 +32,10 @@ import { checkOpinion } from '#core/opinions/opinion'
 import { decodeMessage, MESSAGES } from '#core/encoding/wire'
 import type { Message, MessageOf } from '#core/encoding/wire'
 import { GenerationMap } from '#core/generationMap'
-import { FEED_KINDS, REQUEST_NAMES, TOPIC_KINDS, replyTo } from '../base/messages'
-import type { FeedName, GossipName, ReplyName, RequestName, Verified } from '../base/messages'
-import type { Feed, PeerId, Topic } from '../ports'
-import type { KnownTransactions } from './knownTransactions'
+import { FEED_KINDS, REQUEST_NAMES, TOPIC_KINDS, replyTo } from '../base/messages.ts'
+import type { FeedName, GossipName, ReplyName, RequestName, Verified } from '../base/messages.ts'
+import type { Feed, PeerId, Topic } from '../ports.ts'
+import type { KnownTransactions } from './knownTransactions.ts'
 
 /**
  * The maximum size of a gossip message. The largest message is a block announcement that includes

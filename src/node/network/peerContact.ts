@@ -10,12 +10,12 @@ import { aliveAgents } from '#core/state/agentOrdering'
 import { isQuorum } from '#core/state/worldState'
 import { PROTOCOL_MAJOR } from '#core/encoding/wire'
 import { isAuthority } from '#core/transactions/rule'
-import { ABSENT_AFTER_SLOTS } from '../base/nodeContext'
-import type { NodeContext } from '../base/nodeContext'
-import { MAX_SAMPLE_LAG_BLOCKS } from '../base/roomClock'
-import type { PeerId } from '../ports'
-import { nextBackoff, PEERS_PER_POLL, POLL_INTERVAL_SLOTS, RoundPoller } from './roundPoller'
-import type { PollOutcome } from './roundPoller'
+import { ABSENT_AFTER_SLOTS } from '../base/nodeContext.ts'
+import type { NodeContext } from '../base/nodeContext.ts'
+import { MAX_SAMPLE_LAG_BLOCKS } from '../base/roomClock.ts'
+import type { PeerId } from '../ports.ts'
+import { nextBackoff, PEERS_PER_POLL, POLL_INTERVAL_SLOTS, RoundPoller } from './roundPoller.ts'
+import type { PollOutcome } from './roundPoller.ts'
 
 /**
  * The number of slots between the presence messages in which this node announces itself and its

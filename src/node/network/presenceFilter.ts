@@ -6,8 +6,8 @@
  * normally the relay. The other nodes count an agent as present for more than a block interval, so
  * one message per interval is enough for them while blocks are punctual.
  */
-import type { NodeContext } from '../base/nodeContext'
-import { AgentTimes } from '../base/agentIndex'
+import type { NodeContext } from '../base/nodeContext.ts'
+import { AgentTimes } from '../base/agentIndex.ts'
 
 /** The longest wait for the next message to forward. `RoomClock` uses a sample for 30 s. */
 const MAX_SPACING_MS = 12_000

@@ -5,9 +5,9 @@ import type { Failure } from '#core/result'
 import type { Presence } from '#core/schema'
 import { validatorSet } from '#core/state/worldState'
 import type { ValidatorSet } from '#core/state/worldState'
-import type { PeerContact } from './peerContact'
-import type { PresenceFilter } from './presenceFilter'
-import type { NodeContext } from '../base/nodeContext'
+import type { PeerContact } from './peerContact.ts'
+import type { PresenceFilter } from './presenceFilter.ts'
+import type { NodeContext } from '../base/nodeContext.ts'
 
 interface Parts {
   context: NodeContext

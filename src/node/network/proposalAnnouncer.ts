@@ -8,8 +8,8 @@
  * a block is not built until it is needed (reserveProposers.ts).
  */
 import type { BlockEntry } from '#core/chain/blockTree'
-import type { NodeContext } from '../base/nodeContext'
-import { announceOf, isReserveProposal } from './replies'
+import type { NodeContext } from '../base/nodeContext.ts'
+import { announceOf, isReserveProposal } from './replies.ts'
 
 /**
  * The longest hold. A round that is this late has a fault, and recovery (R14) and tentative chains

@@ -6,8 +6,8 @@ import { MAX_ROUND_ANNOUNCES, MAX_ROUND_VOTES } from '#core/limits'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
 import type { RoundDigest } from '#core/schema'
 import { addBlock, createNetwork, makeBlock, signerAt, TEST_TIME, voteFor } from '#core/testing/network'
-import { buildRoundsReply } from './replies'
-import { digestOf, PeerGaps } from './roundDigest'
+import { buildRoundsReply } from './replies.ts'
+import { digestOf, PeerGaps } from './roundDigest.ts'
 
 const VALIDATORS = 30
 /** A number of votes that is one short of a quorum. */

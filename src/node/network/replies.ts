@@ -16,8 +16,8 @@ import {
 } from '#core/limits'
 import { Block, TransactionList } from '#core/schema'
 import type { Announce, Certificate, RoundsReply, Vote } from '#core/schema'
-import { wholeBlock } from '../storage/storedBlock'
-import type { PeerGaps } from './roundDigest'
+import { wholeBlock } from '../storage/storedBlock.ts'
+import type { PeerGaps } from './roundDigest.ts'
 
 /**
  * The size at which a reply stops taking more state chunks. A slow link can deliver this much

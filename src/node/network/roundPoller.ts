@@ -1,9 +1,9 @@
 /** Polls peers for the blocks, votes and certificates that gossip has not delivered (R7). */
 import { isQuorum } from '#core/state/worldState'
 import type { Hello } from '#core/schema'
-import type { NodeContext } from '../base/nodeContext'
-import type { PeerId } from '../ports'
-import { digestOf } from './roundDigest'
+import type { NodeContext } from '../base/nodeContext.ts'
+import type { PeerId } from '../ports.ts'
+import { digestOf } from './roundDigest.ts'
 
 /** The number of slots between polls while a round is overdue. */
 export const POLL_INTERVAL_SLOTS = 2

@@ -4,9 +4,9 @@ import { plotSeedAt } from '#agent/plotting'
 import { toHex } from '#core/encoding/bytes'
 import { scanLeavesFast } from '#core/plots/fastScan'
 import { plotPages } from '#core/plots/pages'
-import { MemoryFolder } from '../runtime/plots/memoryFolder'
-import { sortByPriority, PlotRecord, describePlotStats } from './plotRecord'
-import { PlotService } from '../runtime/plots/plotService'
+import { MemoryFolder } from '../runtime/plots/memoryFolder.ts'
+import { sortByPriority, PlotRecord, describePlotStats } from './plotRecord.ts'
+import { PlotService } from '../runtime/plots/plotService.ts'
 
 const owner = new Uint8Array(32).fill(5)
 const LEAVES = 1 << 13

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { selectLeafRange } from '#core/families/spacetime/sampling'
-import { samplingOf } from './sampling'
+import { samplingOf } from './sampling.ts'
 
 const [self, rival] = [1, 2].map(byte => new Uint8Array(32).fill(byte))
 

@@ -13,7 +13,7 @@ import { isPool, rewardWeightsOf } from '#core/state/miningPool'
 import { provedPages } from '#core/state/provedSpace'
 import { activeAlliances } from '#core/state/trust'
 import type { WorldState } from '#core/state/worldState'
-import type { NodeCore } from '../full/nodeCore'
+import type { NodeCore } from '../full/nodeCore.ts'
 
 type SpaceStanding = Pick<SpaceView, 'counts' | 'countedBytes' | 'votes' | 'share' | 'expectedWaitMs' | 'pool'>
 

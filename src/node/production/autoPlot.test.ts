@@ -5,7 +5,7 @@ import { plotRoot } from '#core/families/spacetime/plot'
 import { createGenesis } from '#core/chain/genesis'
 import type { ChainConfig } from '#core/schema'
 import { signerAt, TEST_TIME } from '#core/testing/network'
-import { NodeCore } from '../full/nodeCore'
+import { NodeCore } from '../full/nodeCore.ts'
 import { PAGE_FUNCTION } from '#core/plots/leafFunctions'
 
 const founder = signerAt(0)

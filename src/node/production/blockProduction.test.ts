@@ -25,12 +25,12 @@ import { TX_HEARTBEAT, TX_LEAVE } from '#core/transactions/dispatcher'
 import { addBlock, compose, createNetwork, makeBlock, signerAt, TEST_TIME } from '#core/testing/network'
 import { decodeMessage, encodeMessage, messageBytes } from '#core/encoding/wire'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { announceOf } from '../network/replies'
-import { ANY_MEMBER, Ingress } from '../network/ingress'
-import { missingBodyQuestion } from '../queries/findBlock'
-import { miningLogLine } from '../views/narrator'
-import { TestCluster } from '../testing/testCluster'
-import { transferOf } from '../transactions/payloads'
+import { announceOf } from '../network/replies.ts'
+import { ANY_MEMBER, Ingress } from '../network/ingress.ts'
+import { missingBodyQuestion } from '../queries/findBlock.ts'
+import { miningLogLine } from '../views/narrator.ts'
+import { TestCluster } from '../testing/testCluster.ts'
+import { transferOf } from '../transactions/payloads.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const PARAMETERS = { minCommittee: 1, heartbeatTtl: 100_000 }

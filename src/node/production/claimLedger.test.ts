@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ClaimLedger, MAX_RETAINED_CLAIMS } from './claimLedger'
+import { ClaimLedger, MAX_RETAINED_CLAIMS } from './claimLedger.ts'
 
 const claim = (height: number, tipHash = `tip${height}`, slotIndex = 0) => ({
   winnerId: 'me',

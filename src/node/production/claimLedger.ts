@@ -4,7 +4,7 @@
  * Receipts exist only in memory. Equivocation is prevented by the vote record in the store (R6),
  * not by this ledger.
  */
-import type { ClaimReceipt } from '../base/turnReports'
+import type { ClaimReceipt } from '../base/turnReports.ts'
 
 /**
  * The number of proposer turn records (receipts) retained, which covers a few minutes in a small

@@ -14,8 +14,8 @@ import { TX_HEARTBEAT } from '#core/transactions/dispatcher'
 import { addBlock, compose, createNetwork, makeBlock, signerAt } from '#core/testing/network'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import type { MessageOf } from '#core/encoding/wire'
-import type { GossipName, Verified } from '../base/messages'
-import { TestCluster } from '../testing/testCluster'
+import type { GossipName, Verified } from '../base/messages.ts'
+import { TestCluster } from '../testing/testCluster.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 /** Transactions per block, few enough for a test to fill a block. */

@@ -13,9 +13,9 @@ import { plotRoot } from '#core/families/spacetime/plot'
 import { AGENT_ACTIVE, AGENT_INVITED, AGENT_LEFT, ProfilePayload } from '#core/schema'
 import { TX_HEARTBEAT, TX_LEAVE, TX_PLOT, TX_PRODUCER, TX_PROFILE, TX_REGISTER } from '#core/transactions/dispatcher'
 import { hasLightMark } from '#core/transactions/lightMark'
-import type { NodeContext } from '../base/nodeContext'
-import type { OwnTransactions } from '../transactions/ownTransactions'
-import { byNonce } from '../transactions/rehearsal'
+import type { NodeContext } from '../base/nodeContext.ts'
+import type { OwnTransactions } from '../transactions/ownTransactions.ts'
+import { byNonce } from '../transactions/rehearsal.ts'
 import { leafFunctionFor, PAGE_FUNCTION } from '#core/plots/leafFunctions'
 
 /** The transaction kind for each membership action. */

@@ -7,11 +7,11 @@ import { fail } from '#core/result'
 import { ROLE_FULL } from '#core/schema'
 import { compose, createNetwork, makeBlock, signerAt, TEST_TIME } from '#core/testing/network'
 import { PROTOCOL_MAJOR } from '#core/encoding/wire'
-import { ClaimLedger } from './claimLedger'
-import type { CoreEvent, Effect, Input } from '../base/messages'
-import { miningLogLine } from '../views/narrator'
-import { miningView } from '../views/miningView'
-import { NodeCore } from '../full/nodeCore'
+import { ClaimLedger } from './claimLedger.ts'
+import type { CoreEvent, Effect, Input } from '../base/messages.ts'
+import { miningLogLine } from '../views/narrator.ts'
+import { miningView } from '../views/miningView.ts'
+import { NodeCore } from '../full/nodeCore.ts'
 
 /**
  * A single node without a network, driven by a manual clock and a store that can be made to fail.

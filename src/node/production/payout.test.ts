@@ -6,9 +6,9 @@ import { FAMILIES } from '#core/families/registry'
 import { playgroundConfig } from '#core/chain/genesis'
 import { signerAt } from '#core/testing/network'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { TestCluster } from '../testing/testCluster'
-import { statusView } from '../views/nodeViews'
-import { transferOf } from '../transactions/payloads'
+import { TestCluster } from '../testing/testCluster.ts'
+import { statusView } from '../views/nodeViews.ts'
+import { transferOf } from '../transactions/payloads.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 /**

@@ -15,9 +15,9 @@ import { playgroundConfig } from '#core/chain/genesis'
 import { TransactionList } from '#core/schema'
 import { signerAt } from '#core/testing/network'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { MAX_RETAINED_ATTEMPTS } from './production'
-import { TestCluster } from '../testing/testCluster'
-import { transferOf } from '../transactions/payloads'
+import { MAX_RETAINED_ATTEMPTS } from './production.ts'
+import { TestCluster } from '../testing/testCluster.ts'
+import { transferOf } from '../transactions/payloads.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const DECISION: Decision = {

@@ -14,7 +14,7 @@ import type { BuiltBlock } from '#core/chain/execute'
 import type { Mempool } from '#core/chain/mempool'
 import { Transaction } from '#core/schema'
 import type { Personality } from '#core/opinions/personalities'
-import type { ClaimReceipt } from '../base/turnReports'
+import type { ClaimReceipt } from '../base/turnReports.ts'
 
 /**
  * The number of block production attempts retained. It matches the number of proposer turns that

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { GateRules } from '#core/families/family'
-import { medianLead } from '../base/peerBook'
-import { ProofOfSync, syncStateOf, takeSnapshot } from './proofOfSync'
-import type { NetworkSnapshot } from '../base/turnReports'
-import type { SyncFacts } from './proofOfSync'
+import { medianLead } from '../base/peerBook.ts'
+import { ProofOfSync, syncStateOf, takeSnapshot } from './proofOfSync.ts'
+import type { NetworkSnapshot } from '../base/turnReports.ts'
+import type { SyncFacts } from './proofOfSync.ts'
 
 const RULES: GateRules = { minReadyPeers: 1, maxDesyncBlocks: 2, eligibleStreak: 3, snapshotMs: 1000 }
 const facts = (leads: readonly number[], solo = false): SyncFacts => ({ localHeight: 100, tipHash: 'aa', leads, solo })

@@ -12,8 +12,8 @@
  * - A node without peers is `Isolated` rather than `AtTip`.
  */
 import type { GateRules } from '#core/families/family'
-import { medianLead } from '../base/peerBook'
-import type { NetworkSnapshot, SyncCheck, SyncState } from '../base/turnReports'
+import { medianLead } from '../base/peerBook.ts'
+import type { NetworkSnapshot, SyncCheck, SyncState } from '../base/turnReports.ts'
 
 /** The inputs to a snapshot. */
 export interface SyncFacts {

@@ -9,9 +9,9 @@ import { MAX_SHARES } from '#core/limits'
 import { challengeOf } from '#core/plots/challenge'
 import { AGENT_ACTIVE } from '#core/schema'
 import { ledgerOf } from '#core/state/provedSpace'
-import type { NodeContext } from '../base/nodeContext'
-import { usesProofOfSpace } from './maintainMembership'
-import type { OwnTransactions } from '../transactions/ownTransactions'
+import type { NodeContext } from '../base/nodeContext.ts'
+import { usesProofOfSpace } from './maintainMembership.ts'
+import type { OwnTransactions } from '../transactions/ownTransactions.ts'
 
 /**
  * A transaction that submits shares identifies its branch by this many bytes of the branch's random

@@ -7,12 +7,12 @@ import type { BlockEntry } from '#core/chain/blockTree'
 import { isCertainToWithhold } from '#core/consensus/nonVoters'
 import type { VoteRow } from '#core/consensus/voteGuard'
 import type { Turn } from '#core/families/family'
-import { ClaimLedger } from './claimLedger'
-import type { ClaimReceipt } from '../base/turnReports'
-import type { NodeContext } from '../base/nodeContext'
-import type { Production } from './production'
-import { ProofOfSync } from './proofOfSync'
-import type { SyncFacts } from './proofOfSync'
+import { ClaimLedger } from './claimLedger.ts'
+import type { ClaimReceipt } from '../base/turnReports.ts'
+import type { NodeContext } from '../base/nodeContext.ts'
+import type { Production } from './production.ts'
+import { ProofOfSync } from './proofOfSync.ts'
+import type { SyncFacts } from './proofOfSync.ts'
 
 export class TurnTracker {
   readonly sync = new ProofOfSync()

@@ -5,8 +5,8 @@ import { UpgradePayload } from '#core/schema'
 import { isAuthority } from '#core/transactions/rule'
 import { TX_UPGRADE } from '#core/transactions/dispatcher'
 import { HIGHEST_UPGRADE } from '#core/state/version'
-import type { NodeContext } from '../base/nodeContext'
-import type { OwnTransactions } from '../transactions/ownTransactions'
+import type { NodeContext } from '../base/nodeContext.ts'
+import type { OwnTransactions } from '../transactions/ownTransactions.ts'
 
 /**
  * Submits an upgrade to the next rules version if this node is the authority and the only

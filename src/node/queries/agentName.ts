@@ -6,8 +6,8 @@ import { nameFromBytes } from '#core/names'
 import type { AgentRecord } from '#core/schema'
 import { RegistryWatch } from '#core/state/registryWatch'
 import { Namesakes, taggedName } from '#core/text/namesakes'
-import type { NodeCore } from '../full/nodeCore'
-import { isBot } from './personality'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { isBot } from './personality.ts'
 
 /**
  * Caches decoded names by record. Views request the same names repeatedly, and a state returns the

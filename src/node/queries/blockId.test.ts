@@ -3,9 +3,9 @@ import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { MemoryStore } from '#platform/memoryStore'
-import { TestCluster } from '../testing/testCluster'
-import { BlockQueries } from '../runtime/blocks/blockQueries'
-import { hashesWithPrefix, toBlockId } from './blockId'
+import { TestCluster } from '../testing/testCluster.ts'
+import { BlockQueries } from '../runtime/blocks/blockQueries.ts'
+import { hashesWithPrefix, toBlockId } from './blockId.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const singleNodeCluster = () =>

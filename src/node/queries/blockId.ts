@@ -1,7 +1,7 @@
 /** Resolves a block id typed by the user: a height, a hash, or a hash prefix of a recent block. */
 import { fromHex, toHex } from '#core/encoding/bytes'
 import { parsePastedBlock } from '#core/encoding/pastedText'
-import type { NodeCore } from '../full/nodeCore'
+import type { NodeCore } from '../full/nodeCore.ts'
 
 /**
  * Parses a block id as a height or a 32-byte hex hash.

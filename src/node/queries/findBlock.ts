@@ -12,9 +12,9 @@ import { blockHash, transactionRoot } from '#core/crypto/signing'
 import type { WorldState } from '#core/state/worldState'
 import { messageBytes } from '#core/encoding/wire'
 import type { ApiFailure } from '#shared/apiResult'
-import type { NodeCore } from '../full/nodeCore'
-import type { StoredBlock, StoredCertificate } from '../ports'
-import type { PeerQuestion } from './peerQuestion'
+import type { NodeCore } from '../full/nodeCore.ts'
+import type { StoredBlock, StoredCertificate } from '../ports.ts'
+import type { PeerQuestion } from './peerQuestion.ts'
 
 export const badBlockId: ApiFailure = {
   ok: false,

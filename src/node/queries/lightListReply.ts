@@ -5,8 +5,8 @@
 import { fromHex } from '#core/encoding/bytes'
 import { encodeMessage } from '#core/encoding/wire'
 import { MAX_LISTED_LIGHT_NODES } from '#core/limits'
-import { linkedLightNodes } from '../base/lightPresence'
-import type { NodeCore } from '../full/nodeCore'
+import { linkedLightNodes } from '../base/lightPresence.ts'
+import type { NodeCore } from '../full/nodeCore.ts'
 
 export function lightListReply({ peers, tree }: NodeCore, limit: number): Uint8Array {
   const linked = linkedLightNodes(peers, tree.final.height)

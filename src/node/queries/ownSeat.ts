@@ -1,7 +1,7 @@
 /** Says what a crowded room's committee means for this node's own blocks (R20). */
 import { cachedHex } from '#core/encoding/bytes'
 import { seatingOf } from '#core/state/seating'
-import type { NodeCore } from '../full/nodeCore'
+import type { NodeCore } from '../full/nodeCore.ts'
 
 /**
  * Whether the room is crowded and this node neither votes nor is ranked at the next height. The rules

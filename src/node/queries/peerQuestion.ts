@@ -5,8 +5,8 @@
 import { MAX_SUBMIT_TRANSACTIONS } from '#core/limits'
 import type { Message } from '#core/encoding/wire'
 import { messageBytes } from '#core/encoding/wire'
-import type { RequestName } from '../base/messages'
-import type { NodeCore } from '../full/nodeCore'
+import type { RequestName } from '../base/messages.ts'
+import type { NodeCore } from '../full/nodeCore.ts'
 
 export interface PeerQuestion<T> {
   name: RequestName

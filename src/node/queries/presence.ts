@@ -8,8 +8,8 @@ import type { PlacedAgent } from '#core/state/agentOrdering'
 import { expectedAgents } from '#core/state/attendance'
 import { seatingOf } from '#core/state/seating'
 import type { WorldState } from '#core/state/worldState'
-import type { NodeCore } from '../full/nodeCore'
-import { isLightNode, presentLightNodes } from '../base/lightPresence'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { isLightNode, presentLightNodes } from '../base/lightPresence.ts'
 
 /** Two validators have received each other's votes once they have shared this many blocks. */
 const SETTLING_IN_BLOCKS = 2

@@ -5,7 +5,7 @@ import { formatProofFile, buildProofFile } from '#core/proofs/proofFile'
 import type { StateProof } from '#core/proofs/proofSchema'
 import { ok } from '#core/result'
 import type { Result } from '#core/result'
-import type { NodeCore } from '../full/nodeCore'
+import type { NodeCore } from '../full/nodeCore.ts'
 
 /**
  * @param proof a proof against the node's newest state

@@ -11,7 +11,7 @@ import type { Result } from '#core/result'
 import { AgentRecord } from '#core/schema'
 import type { BlockRecord } from '#core/schema'
 import { encodeMessage } from '#core/encoding/wire'
-import type { NodeCore } from '../full/nodeCore'
+import type { NodeCore } from '../full/nodeCore.ts'
 
 export type Prover = Pick<NodeCore, 'networkId' | 'tree' | 'light'>
 

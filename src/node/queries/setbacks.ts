@@ -3,7 +3,7 @@ import type { BlockEntry } from '#core/chain/blockTree'
 import { cachedHex } from '#core/encoding/bytes'
 import { VERDICT_REJECT, VOTE_NOTARISE } from '#core/schema'
 import { quorumWeight } from '#core/state/worldState'
-import type { NodeCore } from '../full/nodeCore'
+import type { NodeCore } from '../full/nodeCore.ts'
 
 /**
  * Returns the validators that disapprove of a block and have not voted for it, if the block lacks a

@@ -11,8 +11,8 @@ import type { Result } from '#core/result'
 import { packWitness } from '#core/state/packedWitness'
 import { makeWitness } from '#core/state/witness'
 import { encodeMessage } from '#core/encoding/wire'
-import { wholeBlock } from '../storage/storedBlock'
-import type { NodeCore } from '../full/nodeCore'
+import { wholeBlock } from '../storage/storedBlock.ts'
+import type { NodeCore } from '../full/nodeCore.ts'
 
 /**
  * The number of bytes that a reply reserves for its message kind and for the offsets that encode

@@ -1,5 +1,5 @@
 /** The timer behind `--anchor-after`, which restarts a stuck room without proof that it is safe. */
-import type { NodeContext } from '../base/nodeContext'
+import type { NodeContext } from '../base/nodeContext.ts'
 
 export class ForcedRestartTimer {
   /**

@@ -13,8 +13,8 @@ import { ABSTENTION_BEGIN, ABSTENTION_CALL, ABSTENTION_RELEASE, ABSTENTION_RELEA
 import type { AbstentionMessage as RestMessage } from '#core/schema'
 import { signAbstention } from '#core/crypto/signing'
 import { isAuthority } from '#core/transactions/rule'
-import type { NodeContext } from '../base/nodeContext'
-import { announceOf } from '../network/replies'
+import type { NodeContext } from '../base/nodeContext.ts'
+import { announceOf } from '../network/replies.ts'
 
 /**
  * A leaving node abstains only if it has seen the authority within this many slots (two presence

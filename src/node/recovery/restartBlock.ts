@@ -6,7 +6,7 @@
  * picks a block on which it can still propose.
  */
 import type { BlockEntry } from '#core/chain/blockTree'
-import type { NodeContext } from '../base/nodeContext'
+import type { NodeContext } from '../base/nodeContext.ts'
 
 /**
  * A proposal that is not in the tree after this many slots was refused by the store or lost with the

@@ -4,9 +4,9 @@
  * rounds may move on while the checkpoint is on its way.
  */
 import type { BlockEntry } from '#core/chain/blockTree'
-import type { NodeContext } from '../base/nodeContext'
-import type { AbstentionLedger } from './abstentionLedger'
-import { weightOf } from './weightOf'
+import type { NodeContext } from '../base/nodeContext.ts'
+import type { AbstentionLedger } from './abstentionLedger.ts'
+import { weightOf } from './weightOf.ts'
 
 /** The call for a return goes out at most this many slots before a round starts. */
 const QUIET_SLOTS = 2

@@ -21,9 +21,9 @@ import { signMarkedRegistration } from '#core/transactions/lightRegistration'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MemoryStore } from '#platform/memoryStore'
 import { OLD_ROOM_SERVER, storeOldRoom, visitorKey } from '#scripts/test/fixtures/oldRoom'
-import { SNAPSHOT_EVERY } from '../storage/snapshotManager'
-import { Hub, TestClock } from '../testing/inMemoryPorts'
-import { NodeRuntime } from './nodeRuntime'
+import { SNAPSHOT_EVERY } from '../storage/snapshotManager.ts'
+import { Hub, TestClock } from '../testing/inMemoryPorts.ts'
+import { NodeRuntime } from './nodeRuntime.ts'
 
 const fast = createNodeFastVerifier()
 const ARRIVAL_EVERY = 8

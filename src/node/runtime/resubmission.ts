@@ -14,7 +14,7 @@ import { TransferPayload } from '#core/schema'
 import type { Block, Transaction } from '#core/schema'
 import { blockHash } from '#core/crypto/signing'
 import { TX_HEARTBEAT, TX_LEAVE, TX_PRODUCER, TX_REGISTER, TX_SHARES, TX_TRANSFER } from '#core/transactions/dispatcher'
-import type { NodeCore } from '../full/nodeCore'
+import type { NodeCore } from '../full/nodeCore.ts'
 
 /**
  * The maximum number of transfers that are resubmitted. It is half of one sender's mempool limit,

@@ -8,10 +8,10 @@ import type { Failure } from '#core/result'
 import { Transaction } from '#core/schema'
 import { transactionId } from '#core/crypto/signing'
 import { MESSAGES } from '#core/encoding/wire'
-import type { InboundVerifier } from './driver/inboundVerifier'
-import type { Effect, Input } from '../base/messages'
-import { isRejection } from '../network/ingress'
-import { apiFailure } from '../intents/rejectionMessages'
+import type { InboundVerifier } from './driver/inboundVerifier.ts'
+import type { Effect, Input } from '../base/messages.ts'
+import { isRejection } from '../network/ingress.ts'
+import { apiFailure } from '../intents/rejectionMessages.ts'
 
 /**
  * The peer id used for all senders that are not peers. Together they share the rate limit of one

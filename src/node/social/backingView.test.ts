@@ -6,9 +6,9 @@ import { midnight, MODE_BACKED } from '#core/families/midnight/rules'
 import { memeId, REACTION_DISLIKE, REACTION_LIKE, REACTION_LOVE } from '#core/state/memes'
 import { compose } from '#core/testing/network'
 import { Room, TERMS } from '#core/testing/room'
-import { familyViews } from '../views/nodeViews'
-import { backingView, MAX_LOANS_SHOWN } from './backingView'
-import { NextDraw } from './nextDraw'
+import { familyViews } from '../views/nodeViews.ts'
+import { backingView, MAX_LOANS_SHOWN } from './backingView.ts'
+import { NextDraw } from './nextDraw.ts'
 
 const BACKED = playgroundConfig(midnight.defaultConfig(MODE_BACKED))
 const REACTIONS = { love: REACTION_LOVE, like: REACTION_LIKE, dislike: REACTION_DISLIKE }

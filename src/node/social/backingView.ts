@@ -3,7 +3,7 @@ import type { BackingView, Loan, MoveForecast, ProposerChance } from '#shared/vi
 import { cachedHex } from '#core/encoding/bytes'
 import { pointsOf } from '#core/families/midnight/backing'
 import type { Lender } from '#core/families/midnight/backing'
-import type { NextDraw } from './nextDraw'
+import type { NextDraw } from './nextDraw.ts'
 
 /** The most loans in the view, which keeps it small in a hall. The ring cannot show more. */
 export const MAX_LOANS_SHOWN = 32

@@ -9,10 +9,10 @@ import { DRAMA, recentDrama } from '#core/state/drama'
 import { OFFER_BLOCKS } from '#core/state/alliances'
 import type { WorldState } from '#core/state/worldState'
 import { TX_ALLIANCE, TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN, TX_SOCIAL } from '#core/transactions/dispatcher'
-import type { NodeCore } from '../full/nodeCore'
-import type { PeerLink } from '../ports'
-import { isBot } from '../queries/personality'
-import { alliancesNaming } from './socialView'
+import type { NodeCore } from '../full/nodeCore.ts'
+import type { PeerLink } from '../ports.ts'
+import { isBot } from '../queries/personality.ts'
+import { alliancesNaming } from './socialView.ts'
 
 /** A bot pays a break penalty only if it keeps this much reputation, so that nobody can drain it. */
 const MIN_REPUTATION = 300

@@ -19,10 +19,10 @@ import { TX_CONFLICT } from '#core/transactions/dispatcher'
 import type { WorldState } from '#core/state/worldState'
 import { compose } from '#core/testing/network'
 import { Room, TERMS } from '#core/testing/room'
-import { conflictViews, findDisputable, WeighingCache } from './conflictView'
-import type { ConflictSource } from './conflictView'
-import { parseIntent } from '../intents/intents'
-import type { Requester } from '../intents/intents'
+import { conflictViews, findDisputable, WeighingCache } from './conflictView.ts'
+import type { ConflictSource } from './conflictView.ts'
+import { parseIntent } from '../intents/intents.ts'
+import type { Requester } from '../intents/intents.ts'
 
 const ADVERSARY = 3
 

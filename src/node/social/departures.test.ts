@@ -8,7 +8,7 @@ import { memeId, REACTION_LOVE } from '#core/state/memes'
 import { compose, signerAt } from '#core/testing/network'
 import { Room } from '#core/testing/room'
 import { signMarkedRegistration } from '#core/transactions/lightRegistration'
-import { abandonedAlliances, AWAITED_ALLIANCES, DEPARTURE_BLOCKS, LIGHT_VISIT_BLOCKS } from './departures'
+import { abandonedAlliances, AWAITED_ALLIANCES, DEPARTURE_BLOCKS, LIGHT_VISIT_BLOCKS } from './departures.ts'
 
 const [SERVER, VISITOR, PHONE] = [0, 1, 2]
 const TERMS = { durationBlocks: 5000, supportVote: 0, exclusive: 0, memeBoost: 0, rewardShare: 0, breakPenalty: 0 }

@@ -10,7 +10,7 @@ import type { AgentRecord, AllianceRecord, Genesis } from '#core/schema'
 import { endorsementsOf } from '#core/state/endorsements'
 import type { WorldState } from '#core/state/worldState'
 import { hasLightMark } from '#core/transactions/lightMark'
-import { isBot } from '../queries/personality'
+import { isBot } from '../queries/personality.ts'
 
 /** A full node has left this many blocks after its last heartbeat. A reload or a glance at another app is shorter. */
 export const DEPARTURE_BLOCKS = 30

@@ -4,8 +4,8 @@ import type { Hex } from '#shared/hex'
 import { toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
 import { AgentRecord, RecordClaim } from '#core/schema'
-import type { NodeCore } from '../full/nodeCore'
-import { stateAt } from '../queries/findBlock'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { stateAt } from '../queries/findBlock.ts'
 
 /** The amount by which the claim overstates the balance, in thousandths: a million units. */
 const INVENTED_AMOUNT = 1_000_000_000n

@@ -5,7 +5,7 @@ import { fromUtf8 } from '#core/encoding/bytes'
 import { decodeContent, FORMAT_DRAWN, FORMAT_REMIX, FORMAT_TEMPLATE, FORMAT_TEXT } from '#core/memeFormat/memeRecipe'
 import { TYPED_TEXT } from '#core/testing/typedText'
 import { CAPTION_RULE, sanitiseMemeText, TAG_RULE } from '#core/memeFormat/memeText'
-import { contentView, payloadOfDraft } from './memeContent'
+import { contentView, payloadOfDraft } from './memeContent.ts'
 
 const draft = (content: MemeContentView, change: Partial<MemeDraft> = {}): MemeDraft => ({
   content,

@@ -9,10 +9,10 @@ import { CAST } from '#shared/social/bots'
 import { equalBytes } from '#core/encoding/bytes'
 import { VERDICT_APPROVE } from '#core/schema'
 import { recentMemes } from '#core/state/memes'
-import { payloadOfDraft } from './memeContent'
-import { forecastMeme } from './memeForecast'
-import { memeView } from './memeView'
-import { MemeRoom } from '../testing/memeRoom'
+import { payloadOfDraft } from './memeContent.ts'
+import { forecastMeme } from './memeForecast.ts'
+import { memeView } from './memeView.ts'
+import { MemeRoom } from '../testing/memeRoom.ts'
 
 const BOTS = CAST.map(({ name }) => name)
 const REACTING = { ...DEFAULT_CONFIG, meme: { ...DEFAULT_CONFIG.meme, enabled: false } }

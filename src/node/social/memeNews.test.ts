@@ -11,9 +11,9 @@ import { random } from '#agent/social/testing/moments'
 import { checkName } from '#core/names'
 import { recentMemes } from '#core/state/memes'
 import { directionOf } from '#core/text/direction'
-import { contentView, payloadOfDraft } from './memeContent'
-import { nameInMeme, roomNews } from './memeNews'
-import { MemeRoom } from '../testing/memeRoom'
+import { contentView, payloadOfDraft } from './memeContent.ts'
+import { nameInMeme, roomNews } from './memeNews.ts'
+import { MemeRoom } from '../testing/memeRoom.ts'
 
 describe('names in generated memes', () => {
   const names = fc

@@ -12,10 +12,10 @@ import type { WorldState } from '#core/state/worldState'
 import { directionOf } from '#core/text/direction'
 import { abbreviate } from '#core/text/graphemes'
 import { payloadOf, TX_MEME } from '#core/transactions/dispatcher'
-import type { NodeCore } from '../full/nodeCore'
-import { nameOf } from '../queries/agentName'
-import { contentView } from './memeContent'
-import { nameOfReaction } from './memeReactions'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { nameOf } from '../queries/agentName.ts'
+import { contentView } from './memeContent.ts'
+import { nameOfReaction } from './memeReactions.ts'
 
 /** An event is news for this many blocks, which outlasts an agent's pause between two memes. */
 const NEWS_BLOCKS = 16

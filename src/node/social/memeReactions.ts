@@ -12,7 +12,7 @@ import type { PersonalityType } from '#core/opinions/personalities'
 import { MEME_FORMATS, memeAt, memePosition, REACTIONS } from '#core/state/memes'
 import type { WorldState } from '#core/state/worldState'
 import { payloadOf } from '#core/transactions/dispatcher'
-import { isBot, personalityOfRecord } from '../queries/personality'
+import { isBot, personalityOfRecord } from '../queries/personality.ts'
 
 /** The parts of a published or drafted meme that a reaction depends on. */
 export type ScoredMeme = Pick<

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { MAX_MEMES } from '#core/limits'
-import { pageBelow } from './memeView'
+import { pageBelow } from './memeView.ts'
 
 describe('a page of memes', () => {
   it('is empty in a room without memes', () => {

@@ -10,11 +10,11 @@ import { fameGain, trustIn } from '#core/state/trust'
 import type { WorldState } from '#core/state/worldState'
 import { isAutomatic } from '#agent/pictures/mark'
 import { reactionTo } from '#agent/memeReaction'
-import type { NodeCore } from '../full/nodeCore'
-import { nameOf } from '../queries/agentName'
-import { contentView } from './memeContent'
-import { memeFactsOf, nameOfReaction, publishedRemark } from './memeReactions'
-import { personalityOfRecord } from '../queries/personality'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { nameOf } from '../queries/agentName.ts'
+import { contentView } from './memeContent.ts'
+import { memeFactsOf, nameOfReaction, publishedRemark } from './memeReactions.ts'
+import { personalityOfRecord } from '../queries/personality.ts'
 
 /** The number of memes on one gallery page. */
 const MEME_PAGE_SIZE = 24

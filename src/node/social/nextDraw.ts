@@ -9,7 +9,7 @@ import type { AgentRecord } from '#core/schema'
 import { endorsementsOf, withVerdict } from '#core/state/endorsements'
 import { REACTION_LIKE, REACTION_LOVE } from '#core/state/memes'
 import type { WorldState } from '#core/state/worldState'
-import type { NodeCore } from '../full/nodeCore'
+import type { NodeCore } from '../full/nodeCore.ts'
 
 type Backs = Lender['backs']
 

@@ -6,8 +6,8 @@ import type { ConflictRecord } from '#core/schema'
 import { CONFLICT_CLASH, conflictAt } from '#core/state/conflicts'
 import type { WorldState } from '#core/state/worldState'
 import { payloadOf } from '#core/transactions/dispatcher'
-import type { NodeCore } from '../full/nodeCore'
-import { CONFLICT_KIND_NAMES, votingEligibility } from './conflictView'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { CONFLICT_KIND_NAMES, votingEligibility } from './conflictView.ts'
 
 /** Returns the undecided conflicts, oldest first. */
 export function openConflicts(core: NodeCore, state: WorldState): SeenConflict[] {

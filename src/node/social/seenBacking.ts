@@ -10,7 +10,7 @@ import type { AgentRecord, Genesis } from '#core/schema'
 import { endorsementsOf } from '#core/state/endorsements'
 import type { WorldState } from '#core/state/worldState'
 import { TX_REACT } from '#core/transactions/dispatcher'
-import type { NodeCore } from '../full/nodeCore'
+import type { NodeCore } from '../full/nodeCore.ts'
 
 const identityOf = ({ publicKey, name }: AgentRecord) => ({
   key: cachedHex(publicKey),

@@ -14,11 +14,11 @@ import { Block } from '#core/schema'
 import { blockHash } from '#core/crypto/signing'
 import { TX_MEME } from '#core/transactions/dispatcher'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { Narrator } from '../views/narrator'
-import { TestCluster } from '../testing/testCluster'
-import { Gallery } from '../runtime/social/gallery'
-import { requesterOf, parseIntent } from '../intents/intents'
-import { SocialViewCache } from './socialView'
+import { Narrator } from '../views/narrator.ts'
+import { TestCluster } from '../testing/testCluster.ts'
+import { Gallery } from '../runtime/social/gallery.ts'
+import { requesterOf, parseIntent } from '../intents/intents.ts'
+import { SocialViewCache } from './socialView.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const NODES = 4

@@ -17,11 +17,11 @@ import { reasonName } from '#core/opinions/blockEvaluation'
 import { decodeOpinion } from '#core/opinions/opinion'
 import { personalityOf } from '#core/opinions/personalities'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { requesterOf, parseIntent } from '../intents/intents'
-import { TestCluster } from '../testing/testCluster'
-import { agentsView } from '../views/agentViews'
-import { SocialAgent } from './socialAgent'
-import { SocialViewCache } from './socialView'
+import { requesterOf, parseIntent } from '../intents/intents.ts'
+import { TestCluster } from '../testing/testCluster.ts'
+import { agentsView } from '../views/agentViews.ts'
+import { SocialAgent } from './socialAgent.ts'
+import { SocialViewCache } from './socialView.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const NODES = 4

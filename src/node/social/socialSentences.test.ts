@@ -4,7 +4,7 @@ import { ReactPayload } from '#core/schema'
 import type { Transaction } from '#core/schema'
 import { REACTIONS } from '#core/state/memes'
 import { TX_ALLIANCE, TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN, TX_MEME, TX_REACT } from '#core/transactions/dispatcher'
-import { speechBubbleText } from './socialSentences'
+import { speechBubbleText } from './socialSentences.ts'
 
 const transaction = (kind: number, payload = new Uint8Array(0)): Transaction => ({
   kind,

@@ -3,8 +3,8 @@ import { toHex, utf8 } from '#core/encoding/bytes'
 import { agentIdOf } from '#core/crypto/signing'
 import { memeId } from '#core/state/memes'
 import { Room } from '#core/testing/room'
-import { wholeBlock } from './storedBlock'
-import { subjectsOf } from './blockSubjects'
+import { wholeBlock } from './storedBlock.ts'
+import { subjectsOf } from './blockSubjects.ts'
 
 describe('subjectsOf', () => {
   const mineSubjects = (room: Room): string[] => subjectsOf(wholeBlock(room.mine().tip))

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readKeyFile, importWatermark, writeKeyFile } from './keyFile'
+import { readKeyFile, importWatermark, writeKeyFile } from './keyFile.ts'
 
 const identity = { secretKey: new Uint8Array(32).fill(7), name: 'Fern' }
 const NETWORK = 'ab'.repeat(32)

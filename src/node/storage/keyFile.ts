@@ -10,8 +10,8 @@ import { checkName } from '#core/names'
 import { extractPastedJson } from '#core/encoding/pastedText'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
-import { agentIdText } from './watermarkFileName'
-import type { Identity, SigningWatermark } from '../ports'
+import { agentIdText } from './watermarkFileName.ts'
+import type { Identity, SigningWatermark } from '../ports.ts'
 
 /** The supported values of the `format` field. Version 1 has no signing watermark. */
 const FORMATS = ['quorumble-key-1', 'quorumble-key-2'] as const

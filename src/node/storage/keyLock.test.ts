@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
 import { SEAL_RANDOM_BYTES } from '#core/crypto/seal'
 import { MemoryDatabase, MemoryStore } from '#platform/memoryStore'
-import { changePassphrase, openSealedKey, sealKey, unlockStore } from './keyLock'
+import { changePassphrase, openSealedKey, sealKey, unlockStore } from './keyLock.ts'
 
 const identity = { secretKey: new Uint8Array(32).fill(7), name: 'Moth' }
 const random = new Uint8Array(SEAL_RANDOM_BYTES).fill(5)

@@ -9,7 +9,7 @@ import { publicKeyOf } from '#core/crypto/ed25519'
 import { checkPassphrase, seal, unseal } from '#core/crypto/seal'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
-import type { Identity, NodeStore, SealedKey } from '../ports'
+import type { Identity, NodeStore, SealedKey } from '../ports.ts'
 
 /**
  * Encrypts the secret key with a passphrase.

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { LowSpaceWatch } from './lowSpace'
+import { LowSpaceWatch } from './lowSpace.ts'
 
 function warningsAt(megabytes: number[]) {
   const watch = new LowSpaceWatch()

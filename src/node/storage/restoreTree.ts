@@ -13,7 +13,7 @@ import { Block } from '#core/schema'
 import { blockHash } from '#core/crypto/signing'
 import { joinState } from '#core/state/chunks'
 import { StateIndex } from '#core/state/worldState'
-import type { Stored } from '../ports'
+import type { Stored } from '../ports.ts'
 
 /** Thrown when the stored chain is inconsistent. */
 export class DamagedStoreError extends Error {}

@@ -4,8 +4,8 @@ import { fromHex, fromUtf8, toHex, utf8 } from '#core/encoding/bytes'
 import { extractPastedJson } from '#core/encoding/pastedText'
 import { fail } from '#core/result'
 import type { Result } from '#core/result'
-import { readKeyFile, SEALED_FORMAT } from './keyFile'
-import type { KeyFile } from './keyFile'
+import { readKeyFile, SEALED_FORMAT } from './keyFile.ts'
+import type { KeyFile } from './keyFile.ts'
 
 /**
  * Encrypts a whole key file. The agent's name and id stay readable, so that its owner can tell files apart.

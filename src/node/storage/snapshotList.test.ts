@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
-import type { StoredSnapshot } from '../ports'
-import { SnapshotList } from './snapshotList'
+import type { StoredSnapshot } from '../ports.ts'
+import { SnapshotList } from './snapshotList.ts'
 
 const snapshotAt = (height: number, chunkRoots: string[]): StoredSnapshot => ({
   height,

@@ -3,7 +3,7 @@
  * list is read only after it has changed, and each chunk only once.
  */
 import type { StorageView } from '#shared/views/diagnostics'
-import type { CommitBatch, NodeStore, StoredChunk, StoredSnapshot } from '../ports'
+import type { CommitBatch, NodeStore, StoredChunk, StoredSnapshot } from '../ports.ts'
 
 type SnapshotView = StorageView['snapshots'][number]
 

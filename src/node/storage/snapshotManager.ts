@@ -19,10 +19,10 @@ import { chunkOf, manifestOf } from '#core/state/chunks'
 import type { ChunkRef, StateManifest } from '#core/state/chunks'
 import type { WorldState } from '#core/state/worldState'
 import type { SyncOutcome } from '#core/sync/snapshotSync'
-import { storedBlock } from './storedBlock'
-import type { NodeContext } from '../base/nodeContext'
-import { EMPTY_BATCH, RETAINED_SNAPSHOTS } from '../ports'
-import type { CommitBatch, Stored, StoredChunk, StoredSnapshot } from '../ports'
+import { storedBlock } from './storedBlock.ts'
+import type { NodeContext } from '../base/nodeContext.ts'
+import { EMPTY_BATCH, RETAINED_SNAPSHOTS } from '../ports.ts'
+import type { CommitBatch, Stored, StoredChunk, StoredSnapshot } from '../ports.ts'
 
 /**
  * The number of final blocks between snapshots. Replaying this many at start-up takes well under a

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
 import { Room } from '#core/testing/room'
-import { StateAuditor } from './stateAuditor'
+import { StateAuditor } from './stateAuditor.ts'
 
 describe('StateAuditor', () => {
   /**

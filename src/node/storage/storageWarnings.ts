@@ -1,8 +1,8 @@
 /** User-facing descriptions of storage problems, each with its effect and remedy. */
 import type { Limitation } from '#shared/views/diagnostics'
 import type { StorageStatus } from '#shared/views/status'
-import type { StoreError, StoreFinding, StoreUsage } from '../ports'
-import { LOW_SPACE_BYTES } from './lowSpace'
+import type { StoreError, StoreFinding, StoreUsage } from '../ports.ts'
+import { LOW_SPACE_BYTES } from './lowSpace.ts'
 
 /** Describes a problem that the store has detected since it was opened. */
 export function findingText(finding: StoreFinding): Limitation {

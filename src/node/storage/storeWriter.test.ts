@@ -1,10 +1,10 @@
 import { describe, expect, it, vi } from 'vitest'
 import { MemoryDatabase, MemoryStore } from '#platform/memoryStore'
 import type { VoteRow } from '#core/consensus/voteGuard'
-import type { Clock } from '../clock'
-import { EMPTY_BATCH, StoreError } from '../ports'
-import type { CommitBatch, NodeStore, StoredBlock, StoredSnapshot } from '../ports'
-import { StoreWriter } from './storeWriter'
+import type { Clock } from '../clock.ts'
+import { EMPTY_BATCH, StoreError } from '../ports.ts'
+import type { CommitBatch, NodeStore, StoredBlock, StoredSnapshot } from '../ports.ts'
+import { StoreWriter } from './storeWriter.ts'
 
 const block = (height: number, bytes = 100): StoredBlock => ({
   hash: height.toString(16).padStart(4, '0'),

@@ -8,12 +8,12 @@ import { plural } from '#core/text/quantities'
 import type { Limitation, StorageView } from '#shared/views/diagnostics'
 import type { StorageStatus } from '#shared/views/status'
 import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
-import type { Clock } from '../clock'
-import { EMPTY_BATCH, StoreError } from '../ports'
-import type { CommitBatch, NodeStore, StoredBlock, StoredChunk, StoreUsage } from '../ports'
-import { LowSpaceWatch } from './lowSpace'
-import { SnapshotList } from './snapshotList'
-import { findingText, lowSpaceText, storageStatus, writeErrorText, writeFailureText } from './storageWarnings'
+import type { Clock } from '../clock.ts'
+import { EMPTY_BATCH, StoreError } from '../ports.ts'
+import type { CommitBatch, NodeStore, StoredBlock, StoredChunk, StoreUsage } from '../ports.ts'
+import { LowSpaceWatch } from './lowSpace.ts'
+import { SnapshotList } from './snapshotList.ts'
+import { findingText, lowSpaceText, storageStatus, writeErrorText, writeFailureText } from './storageWarnings.ts'
 
 /** The delay before a failed write is retried. */
 const RETRY_MS = 2000

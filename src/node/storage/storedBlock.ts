@@ -4,8 +4,8 @@ import { encode } from '#core/encoding/codec'
 import { assert } from '#core/result'
 import { Block } from '#core/schema'
 import type { Header } from '#core/schema'
-import type { StoredBlock } from '../ports'
-import { subjectsOf } from './blockSubjects'
+import type { StoredBlock } from '../ports.ts'
+import { subjectsOf } from './blockSubjects.ts'
 
 export function wholeBlock(entry: BlockEntry): Block {
   assert(entry.transactions !== null, 'the block body is available')

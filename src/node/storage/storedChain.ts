@@ -1,6 +1,6 @@
 /** The chain that a node loads from its store at start-up. */
-import { StoreError } from '../ports'
-import type { HeaderSelection, NodeStore, StoredChain } from '../ports'
+import { StoreError } from '../ports.ts'
+import type { HeaderSelection, NodeStore, StoredChain } from '../ports.ts'
 
 export type { StoredChain }
 

@@ -4,11 +4,11 @@ import { StateHeader } from '#core/light/schema'
 import { genesisTrust } from '#core/light/stateHeader'
 import { createLightChain } from '#core/testing/lightChain'
 import { MemoryStore } from '#platform/memoryStore'
-import { EMPTY_BATCH } from '../ports'
-import { MAX_RETAINED_HEADERS } from './store/stateHeaders'
-import { loadChain } from './storedChain'
-import { readStoredHeaders, toStoredHeaders } from './storedHeaders'
-import { HeaderChain } from '../light/headerChain'
+import { EMPTY_BATCH } from '../ports.ts'
+import { MAX_RETAINED_HEADERS } from './store/stateHeaders.ts'
+import { loadChain } from './storedChain.ts'
+import { readStoredHeaders, toStoredHeaders } from './storedHeaders.ts'
+import { HeaderChain } from '../light/headerChain.ts'
 
 const CHANGES = 10
 

@@ -1,7 +1,7 @@
 /** Converts state headers for storage and reads them back at start-up. */
 import { decode, encode } from '#core/encoding/codec'
 import { StateHeader } from '#core/light/schema'
-import type { NodeStore, StoredStateHeader } from '../ports'
+import type { NodeStore, StoredStateHeader } from '../ports.ts'
 
 /** The number of headers per store read. */
 const HEADERS_PER_READ = 64

@@ -1,5 +1,5 @@
-import { StoreError } from '../ports'
-import type { Identity, NodeStore } from '../ports'
+import { StoreError } from '../ports.ts'
+import type { Identity, NodeStore } from '../ports.ts'
 
 /**
  * Returns the key in a store.

@@ -6,8 +6,8 @@ import { toHex } from '#core/encoding/bytes'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { decodeGenesis } from '#core/chain/genesis'
 import { agentIdOf, networkIdOfBytes } from '#core/crypto/signing'
-import { StoreError } from '../ports'
-import type { Identity } from '../ports'
+import { StoreError } from '../ports.ts'
+import type { Identity } from '../ports.ts'
 
 /**
  * How many hex digits of the network id the name includes. 64 bits are enough to distinguish the

@@ -9,8 +9,8 @@ import { toHex } from '#core/encoding/bytes'
 import type { StateHeader } from '#core/light/schema'
 import { MAX_RANGE_BLOCKS } from '#core/limits'
 import { blockHash } from '#core/crypto/signing'
-import type { NodeContext } from '../base/nodeContext'
-import type { PeerId } from '../ports'
+import type { NodeContext } from '../base/nodeContext.ts'
+import type { PeerId } from '../ports.ts'
 
 /**
  * The start height that marks a range request as an ancestry probe. No other request starts at

@@ -3,8 +3,8 @@ import type { BlockEntry } from '#core/chain/blockTree'
 import { MAX_BLOCK_BYTES, MAX_RANGE_BLOCKS } from '#core/limits'
 import { Block } from '#core/schema'
 import type { Certificate, Transaction } from '#core/schema'
-import type { NodeContext } from '../base/nodeContext'
-import { wholeBlock } from '../storage/storedBlock'
+import type { NodeContext } from '../base/nodeContext.ts'
+import { wholeBlock } from '../storage/storedBlock.ts'
 
 /** The most block data in one message, which every follower gets at once. Each fetches a longer run by itself. */
 const MAX_MESSAGE_BYTES = 2 * MAX_BLOCK_BYTES

@@ -21,11 +21,11 @@ import { TX_REGISTER } from '#core/transactions/dispatcher'
 import { hasLightMark } from '#core/transactions/lightMark'
 import { isLightRegistration } from '#core/transactions/lightRegistration'
 import { isAuthority } from '#core/transactions/rule'
-import type { NodeContext } from '../base/nodeContext'
-import type { PeerContact } from '../network/peerContact'
-import type { PeerId } from '../ports'
-import { firstState, isInGossip, nextState } from './followState'
-import type { FollowState } from './followState'
+import type { NodeContext } from '../base/nodeContext.ts'
+import type { PeerContact } from '../network/peerContact.ts'
+import type { PeerId } from '../ports.ts'
+import { firstState, isInGossip, nextState } from './followState.ts'
+import type { FollowState } from './followState.ts'
 
 /** A node stays in gossip for this many final blocks after its last duty, to answer peers that lag. */
 const LINGER_BLOCKS = 2

@@ -1,7 +1,7 @@
 /** The transitions between gossip and the feed (R20). */
 import { describe, expect, it } from 'vitest'
-import { firstState, isInGossip, nextState } from './followState'
-import type { FollowFacts, FollowState } from './followState'
+import { firstState, isInGossip, nextState } from './followState.ts'
+import type { FollowFacts, FollowState } from './followState.ts'
 
 type Fact = keyof FollowFacts
 

@@ -18,11 +18,11 @@ import type { WorldState } from '#core/state/worldState'
 import { DIFFERENT_SET, rootBytes, SnapshotSync } from '#core/sync/snapshotSync'
 import type { SnapshotSyncRequest, SyncOutcome, SyncProgress } from '#core/sync/snapshotSync'
 import { blockHash } from '#core/crypto/signing'
-import type { NodeContext } from '../base/nodeContext'
-import type { PeerId, StoredChunk } from '../ports'
-import { SNAPSHOT_EVERY } from '../storage/snapshotManager'
-import { AncestryProbes } from './ancestryProbes'
-import { historiesCanConflict } from '../network/historyConflicts'
+import type { NodeContext } from '../base/nodeContext.ts'
+import type { PeerId, StoredChunk } from '../ports.ts'
+import { SNAPSHOT_EVERY } from '../storage/snapshotManager.ts'
+import { AncestryProbes } from './ancestryProbes.ts'
+import { historiesCanConflict } from '../network/historyConflicts.ts'
 
 /**
  * The lag in final blocks at which a node switches to state sync. Pruning nodes retain at least

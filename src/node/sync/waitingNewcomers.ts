@@ -4,9 +4,9 @@
  */
 import { MAX_KNOWN_PEERS } from '#core/limits'
 import type { Hello } from '#core/schema'
-import type { NodeContext } from '../base/nodeContext'
-import type { PeerId } from '../ports'
-import { MAX_POLL_SPAN_MS } from './feedReader'
+import type { NodeContext } from '../base/nodeContext.ts'
+import type { PeerId } from '../ports.ts'
+import { MAX_POLL_SPAN_MS } from './feedReader.ts'
 
 /** Two polls of a follower are at most two spans apart. */
 const SILENT_AFTER_MS = 2 * MAX_POLL_SPAN_MS

@@ -2,9 +2,9 @@
  * A manually advanced clock and an in-memory network, for testing several node runtimes in one
  * process.
  */
-import type { Clock } from '../clock'
-import { RequestError } from '../ports'
-import type { Network, NetworkHandlers, PeerId } from '../ports'
+import type { Clock } from '../clock.ts'
+import { RequestError } from '../ports.ts'
+import type { Network, NetworkHandlers, PeerId } from '../ports.ts'
 import { TEST_TIME } from '#core/testing/network'
 
 const LATENCY_MS = 20

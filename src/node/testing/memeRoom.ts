@@ -7,10 +7,10 @@ import { toHex } from '#core/encoding/bytes'
 import { chaos } from '#core/families/chaos/rules'
 import { assert } from '#core/result'
 import type { WorldState } from '#core/state/worldState'
-import type { NodeCore } from '../full/nodeCore'
-import { TestCluster } from './testCluster'
-import { parseIntent, requesterOf } from '../intents/intents'
-import { SocialAgent } from '../social/socialAgent'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { TestCluster } from './testCluster.ts'
+import { parseIntent, requesterOf } from '../intents/intents.ts'
+import { SocialAgent } from '../social/socialAgent.ts'
 
 /** The virtual time between two steps of the agents, well below a block interval. */
 const STEP_MS = 250

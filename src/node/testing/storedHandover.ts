@@ -6,8 +6,8 @@ import { fromHex, toHex } from '#core/encoding/bytes'
 import { CheckpointPayload } from '#core/schema'
 import type { Transaction } from '#core/schema'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
-import type { Input, Verified } from '../base/messages'
-import type { NodeCore } from '../full/nodeCore'
+import type { Input, Verified } from '../base/messages.ts'
+import type { NodeCore } from '../full/nodeCore.ts'
 
 /** Returns a checkpoint on the anchor's final block that names every validator but the anchor. */
 function signHandover({ networkId, rounds, tree }: NodeCore, anchor: Signer): Transaction {

@@ -1,12 +1,19 @@
 /** A synchronous store for tests. It runs the steps of every real store on tables in memory, and never fails. */
 import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
-import type { CommitBatch, HeaderSelection, StoredBlock, StoredCertificate, StoredChain, StoredChunk } from '../ports'
-import { finalBlocks, loadChain, storeGenesis, storeJournal } from '../storage/store/chainQueries'
-import { commit } from '../storage/store/commits'
-import { MemoryTables } from '../storage/store/memoryTables'
-import { storeChunks } from '../storage/store/snapshots'
-import type { Step, Transaction } from '../storage/store/transaction'
-import { castVote, readSigningWatermark } from '../storage/store/voteRecords'
+import type {
+  CommitBatch,
+  HeaderSelection,
+  StoredBlock,
+  StoredCertificate,
+  StoredChain,
+  StoredChunk
+} from '../ports.ts'
+import { finalBlocks, loadChain, storeGenesis, storeJournal } from '../storage/store/chainQueries.ts'
+import { commit } from '../storage/store/commits.ts'
+import { MemoryTables } from '../storage/store/memoryTables.ts'
+import { storeChunks } from '../storage/store/snapshots.ts'
+import type { Step, Transaction } from '../storage/store/transaction.ts'
+import { castVote, readSigningWatermark } from '../storage/store/voteRecords.ts'
 
 export class TestStore {
   /** Every vote record that was accepted, including those that finality has since deleted. */

@@ -21,8 +21,8 @@ import type { Result } from '#core/result'
 import type { ChainConfig, Genesis } from '#core/schema'
 import { TIERS } from '#core/state/stake'
 import { RULES_VERSION } from '#core/state/version'
-import { CONFLICT_STRATEGIES } from '../base/conflictStrategies'
-import { foundersPlot } from '../production/foundersPlot'
+import { CONFLICT_STRATEGIES } from '../base/conflictStrategies.ts'
+import { foundersPlot } from '../production/foundersPlot.ts'
 
 /** The smallest deposit that carries voting power. */
 const VALIDATOR_DEPOSIT = TIERS.find(({ votingPower }) => votingPower > 0)!.deposit

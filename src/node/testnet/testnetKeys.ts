@@ -1,7 +1,7 @@
 /** Derives a testnet's keys from its seed. Anyone who knows the seed knows every key. */
 import { taggedHash } from '#core/crypto/hash'
 import { u32le, utf8 } from '#core/encoding/bytes'
-import type { Identity } from '../ports'
+import type { Identity } from '../ports.ts'
 
 /** The names of the first accounts. Later accounts are numbered. */
 const ACCOUNT_NAMES = ['Alice', 'Bob', 'Carol', 'Dave', 'Erin', 'Frank', 'Grace', 'Heidi', 'Ivan', 'Judy']

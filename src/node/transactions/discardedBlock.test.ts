@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { signTransaction } from '#core/crypto/signing'
 import { signerAt } from '#core/testing/network'
-import { TransactionJournal } from './journal'
-import { transferOf } from './payloads'
+import { TransactionJournal } from './journal.ts'
+import { transferOf } from './payloads.ts'
 
 const signer = signerAt(1)
 

@@ -6,7 +6,7 @@
 import type { BlockEntry } from '#core/chain/blockTree'
 import type { Transaction } from '#core/schema'
 import { TX_CHECKPOINT, TX_HEARTBEAT, TX_SHARES } from '#core/transactions/dispatcher'
-import type { NodeContext } from '../base/nodeContext'
+import type { NodeContext } from '../base/nodeContext.ts'
 
 /**
  * The number of new final blocks for which a node expects the transactions of an abandoned branch

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Transaction } from '#core/schema'
 import { TX_TRANSFER } from '#core/transactions/dispatcher'
-import { idOf, TransactionJournal } from './journal'
+import { idOf, TransactionJournal } from './journal.ts'
 
 const KEY = new Uint8Array(32).fill(1)
 

@@ -12,9 +12,9 @@ import { GenerationMap } from '#core/generationMap'
 import { MAX_MEMPOOL_PER_SENDER } from '#core/limits'
 import { AGENT_PENALISED } from '#core/schema'
 import type { AgentRecord, Transaction } from '#core/schema'
-import type { AdoptedTransaction, FinalBlock, JournalEffect } from '../base/messages'
-import { formatJournal, parseJournal } from './journalText'
-import type { JournalEntry, Outcome, Reason, Receipt } from './journalText'
+import type { AdoptedTransaction, FinalBlock, JournalEffect } from '../base/messages.ts'
+import { formatJournal, parseJournal } from './journalText.ts'
+import type { JournalEntry, Outcome, Reason, Receipt } from './journalText.ts'
 
 /** The number of its own finished transactions that a node lists and stores, for its user and again for its agent. */
 const MAX_FINISHED_TRANSACTIONS = MAX_MEMPOOL_PER_SENDER

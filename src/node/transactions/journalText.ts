@@ -3,7 +3,7 @@ import { fromHex, toHex } from '#core/encoding/bytes'
 import { decode, encode } from '#core/encoding/codec'
 import { memo } from '#core/memo'
 import { Transaction } from '#core/schema'
-import type { Outcome, Reason } from '../base/transactionOutcome'
+import type { Outcome, Reason } from '../base/transactionOutcome.ts'
 
 export type { Outcome, Reason }
 

@@ -6,9 +6,9 @@ import { fail } from '#core/result'
 import type { Failure } from '#core/result'
 import type { Transaction } from '#core/schema'
 import { payloadOf, TX_HEARTBEAT } from '#core/transactions/dispatcher'
-import type { NodeContext } from '../base/nodeContext'
-import { idOf } from './journal'
-import { byNonce, Rehearsal } from './rehearsal'
+import type { NodeContext } from '../base/nodeContext.ts'
+import { idOf } from './journal.ts'
+import { byNonce, Rehearsal } from './rehearsal.ts'
 
 /**
  * The maximum number of hashes of abandoned blocks that are remembered. It is twice HEIGHT_WINDOW,

@@ -6,7 +6,7 @@
 import { cachedHex, equalBytes } from '#core/encoding/bytes'
 import { MAX_BLOCK_POSTS } from '#core/limits'
 import type { Transaction } from '#core/schema'
-import type { NodeContext } from '../base/nodeContext'
+import type { NodeContext } from '../base/nodeContext.ts'
 
 /** The final blocks between two repeats of a transaction. The first may have been proposed before the gossip. */
 const BLOCKS_BETWEEN_REPEATS = 2

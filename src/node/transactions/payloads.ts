@@ -30,7 +30,7 @@ import {
   TX_TRANSFER
 } from '#core/transactions/dispatcher'
 import type { AgentRecord } from '#core/schema'
-import type { Intent } from '../base/messages'
+import type { Intent } from '../base/messages.ts'
 
 export type ComposedIntent = Extract<Intent, { kind: 'compose' }>
 

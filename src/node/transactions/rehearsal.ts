@@ -5,8 +5,8 @@ import type { Failure } from '#core/result'
 import type { AgentRecord, Transaction } from '#core/schema'
 import { beginBlock } from '#core/state/blockStart'
 import type { TransactionContext } from '#core/transactions/rule'
-import type { NodeContext } from '../base/nodeContext'
-import { idOf } from './journal'
+import type { NodeContext } from '../base/nodeContext.ts'
+import { idOf } from './journal.ts'
 
 /** The most passes over transactions whose order is unknown. Each pass resolves at least one dependency. */
 const MAX_PASSES = 128

@@ -8,7 +8,7 @@
 import { heartbeatIntervalBlocks } from '#agent/membership'
 import { AGENT_ACTIVE, AGENT_PENALISED } from '#core/schema'
 import { isAuthority } from '#core/transactions/rule'
-import type { NodeContext } from '../base/nodeContext'
+import type { NodeContext } from '../base/nodeContext.ts'
 
 /**
  * Returns the height that must be final before this node sends a registration or a heartbeat, or

@@ -20,9 +20,9 @@ import {
 import type { AgentRecord } from '#core/schema'
 import { RegistryWatch } from '#core/state/registryWatch'
 import type { WorldState } from '#core/state/worldState'
-import type { NodeCore } from '../full/nodeCore'
-import { isLightNode } from '../base/lightPresence'
-import { isBot, personalityOfRecord } from '../queries/personality'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { isLightNode } from '../base/lightPresence.ts'
+import { isBot, personalityOfRecord } from '../queries/personality.ts'
 
 const AGENT_STATUSES: Readonly<Record<number, AgentView['status']>> = {
   [AGENT_ACTIVE]: 'active',

@@ -1,9 +1,9 @@
 /** Says whether the room's anchor votes, is awaited or has handed the room over (R23). */
 import type { Status } from '#shared/views/status'
 import { anchorOf, hasSeat } from '#core/consensus/anchor'
-import type { NodeCore } from '../full/nodeCore'
-import type { LightCore } from '../light/lightCore'
-import { SILENCE_SLOTS } from '../recovery/coordinator'
+import type { NodeCore } from '../full/nodeCore.ts'
+import type { LightCore } from '../light/lightCore.ts'
+import { SILENCE_SLOTS } from '../recovery/coordinator.ts'
 
 /**
  * An anchor that can sign ends any stall within this many slots. After them it is awaited even if it

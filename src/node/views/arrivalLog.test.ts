@@ -8,9 +8,9 @@ import { createGenesis } from '#core/chain/genesis'
 import { Genesis } from '#core/schema'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MemoryDatabase, MemoryStore } from '#platform/memoryStore'
-import { NodeRuntime } from '../runtime/nodeRuntime'
-import { Hub, TestClock } from '../testing/inMemoryPorts'
-import { ArrivalLog } from './arrivalLog'
+import { NodeRuntime } from '../runtime/nodeRuntime.ts'
+import { Hub, TestClock } from '../testing/inMemoryPorts.ts'
+import { ArrivalLog } from './arrivalLog.ts'
 
 const START = 1_700_000_000_000
 const fast = createNodeFastVerifier()

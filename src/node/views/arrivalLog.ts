@@ -8,8 +8,8 @@ import type { Vote } from '#core/schema'
 import { blockHash } from '#core/crypto/signing'
 import type { MessageOf } from '#core/encoding/wire'
 import type { ReceivedBlock, ReceivedVote, ArrivalHistory } from '#shared/chain/arrivalHistory'
-import type { Opening } from '../full/opening'
-import type { CoreEvent, Effect, GossipName, Input } from '../base/messages'
+import type { Opening } from '../full/opening.ts'
+import type { CoreEvent, Effect, GossipName, Input } from '../base/messages.ts'
 
 /** How far back the log reaches. Ten minutes covers the events that a class is still discussing. */
 const RETENTION_MS = 600_000

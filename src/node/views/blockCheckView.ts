@@ -10,8 +10,8 @@ import { ok } from '#core/result'
 import type { Result } from '#core/result'
 import { StateWitness } from '#core/state/witnessSchema'
 import type { BlockCheck } from '#shared/chain/audit'
-import type { CheckedBlock } from '../light/messages'
-import { toBlockId } from '../queries/blockId'
+import type { CheckedBlock } from '../light/messages.ts'
+import { toBlockId } from '../queries/blockId.ts'
 
 /** @returns null if the argument is neither a valid height nor a valid hash */
 export function witnessRequest(heightOrHash: number | string): WitnessRequest | null {

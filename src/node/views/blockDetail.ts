@@ -16,15 +16,15 @@ import type {
   SignatureView,
   TransactionView
 } from '#shared/views/chain'
-import type { NodeCore } from '../full/nodeCore'
-import { memeIdOf } from '../social/socialSentences'
-import { signingSet, validatorVotes } from './blockVotes'
-import { blockLender, blockView, candidatesOn, rulesAfter } from './nodeViews'
-import { finalChain } from '../queries/findBlock'
-import { distinctNameOf, nameOf } from '../queries/agentName'
-import { transactionContent } from './transactionContent'
-import { describeTransaction } from './transactionSentences'
-import type { FoundBlock } from '../queries/findBlock'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { memeIdOf } from '../social/socialSentences.ts'
+import { signingSet, validatorVotes } from './blockVotes.ts'
+import { blockLender, blockView, candidatesOn, rulesAfter } from './nodeViews.ts'
+import { finalChain } from '../queries/findBlock.ts'
+import { distinctNameOf, nameOf } from '../queries/agentName.ts'
+import { transactionContent } from './transactionContent.ts'
+import { describeTransaction } from './transactionSentences.ts'
+import type { FoundBlock } from '../queries/findBlock.ts'
 
 export const transactionView = (core: NodeCore, transaction: Transaction): TransactionView =>
   namedTransactionView(

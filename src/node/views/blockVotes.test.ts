@@ -4,10 +4,10 @@ import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'
 import { signerAt } from '#core/testing/network'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { findInTree } from '../queries/findBlock'
-import type { FoundBlock } from '../queries/findBlock'
-import { TestCluster } from '../testing/testCluster'
-import { checkFinalisation, validatorVotes } from './blockVotes'
+import { findInTree } from '../queries/findBlock.ts'
+import type { FoundBlock } from '../queries/findBlock.ts'
+import { TestCluster } from '../testing/testCluster.ts'
+import { checkFinalisation, validatorVotes } from './blockVotes.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 

@@ -11,10 +11,10 @@ import { quorumWeight } from '#core/state/worldState'
 import type { ValidatorSet, WorldState } from '#core/state/worldState'
 import type { ApiResult } from '#shared/apiResult'
 import type { CertificateCheck, ValidatorVotes } from '#shared/chain/blockVotes'
-import { stateAt } from '../queries/findBlock'
-import type { FoundBlock } from '../queries/findBlock'
-import type { NodeCore } from '../full/nodeCore'
-import { nameOf } from '../queries/agentName'
+import { stateAt } from '../queries/findBlock.ts'
+import type { FoundBlock } from '../queries/findBlock.ts'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { nameOf } from '../queries/agentName.ts'
 
 /** @param parent the displayed block's parent, if it has left the tree */
 const stateBefore = (core: NodeCore, height: number, parent: BlockEntry | null): WorldState | null =>

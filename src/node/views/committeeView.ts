@@ -7,7 +7,7 @@ import { cachedHex } from '#core/encoding/bytes'
 import { expectedAgents } from '#core/state/attendance'
 import { seatingOf } from '#core/state/seating'
 import { isAlive } from '#core/state/worldState'
-import type { NodeCore } from '../full/nodeCore'
+import type { NodeCore } from '../full/nodeCore.ts'
 
 function ownTurn({ genesis, publicKey, tree }: NodeCore): CommitteeTurnView | null {
   const turns = committeeTurns(tree.final.state!, genesis)

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import type { ReasonCode } from '#shared/views/status'
-import { reasonOf } from './eligibilityReasons'
+import { reasonOf } from './eligibilityReasons.ts'
 
 /** One example of each reason why a node cannot propose, with realistic arguments. */
 const REASONS = [

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { EventFeed } from './eventFeed'
+import { EventFeed } from './eventFeed.ts'
 
 it('keeps an event on one line when it quotes a caption with line breaks', () => {
   const feed = new EventFeed()

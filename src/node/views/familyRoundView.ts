@@ -6,7 +6,7 @@ import { cachedHex, equalBytes, toHex } from '#core/encoding/bytes'
 import { cachePerParent, eligibleAgents } from '#core/families/common'
 import { claimedScore } from '#core/families/spacetime/claim'
 import { isAlive, type WorldState } from '#core/state/worldState'
-import type { NodeCore } from '../full/nodeCore'
+import type { NodeCore } from '../full/nodeCore.ts'
 
 /** The leading bytes of a score that are shown. They tell apart the best proofs of the largest rooms. */
 const SCORE_BYTES = 6

@@ -3,10 +3,10 @@ import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'
 import { signerAt } from '#core/testing/network'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { TestCluster } from '../testing/testCluster'
-import { TestLightNode } from '../testing/testLightNode'
-import { lightStatus } from './lightViews'
-import { statusView } from './nodeViews'
+import { TestCluster } from '../testing/testCluster.ts'
+import { TestLightNode } from '../testing/testLightNode.ts'
+import { lightStatus } from './lightViews.ts'
+import { statusView } from './nodeViews.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const ENVIRONMENT = { peerId: 'me', name: 'Me', role: 'full' as const, peers: [], version: '', storeSound: true }

@@ -3,8 +3,8 @@ import type { BlockEntry } from '#core/chain/blockTree'
 import { cachedHex } from '#core/encoding/bytes'
 import { finalisedByCheckpoint, finalisedByVotes } from '#core/light/finalisedBy'
 import type { FinalisedBy } from '#core/light/finalisedBy'
-import type { NodeCore } from '../full/nodeCore'
-import { signingSet } from './blockVotes'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { signingSet } from './blockVotes.ts'
 
 /**
  * @param block a final block

@@ -18,10 +18,10 @@ import { AgentOrdering, aliveAgents } from '#core/state/agentOrdering'
 import { seatingOf } from '#core/state/seating'
 import type { WorldState } from '#core/state/worldState'
 import { payloadOf, TX_CHECKPOINT } from '#core/transactions/dispatcher'
-import type { AcceptedCheckpoint } from '../chain/checkpointState'
-import type { NodeCore } from '../full/nodeCore'
-import { PRESENCE_SLOTS } from '../network/peerContact'
-import { NextDraw } from '../social/nextDraw'
+import type { AcceptedCheckpoint } from '../chain/checkpointState.ts'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { PRESENCE_SLOTS } from '../network/peerContact.ts'
+import { NextDraw } from '../social/nextDraw.ts'
 
 /** Voting weights by public key. */
 export type Weights = ReadonlyMap<Hex, number>

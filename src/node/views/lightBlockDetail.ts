@@ -6,9 +6,9 @@ import type { BlockDetail } from '#shared/views/chain'
 import { blockHash } from '#core/crypto/signing'
 import { toHex } from '#core/encoding/bytes'
 import type { Block } from '#core/schema'
-import type { LightCore } from '../light/lightCore'
-import { blockContents, namedTransactionView, storedBlockView } from './blockDetail'
-import { lenderView } from './lenderView'
+import type { LightCore } from '../light/lightCore.ts'
+import { blockContents, namedTransactionView, storedBlockView } from './blockDetail.ts'
+import { lenderView } from './lenderView.ts'
 
 export function lightBlockDetail(
   { network: { networkId }, genesis, config }: LightCore,

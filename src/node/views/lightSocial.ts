@@ -14,13 +14,13 @@ import { allianceId, hasEnded, newOffer, withMemberSignature, statusAfterDeadlin
 import { memeId } from '#core/state/memes'
 import { payloadOf, TX_ALLIANCE_BREAK } from '#core/transactions/dispatcher'
 import { isAutomatic } from '#agent/pictures/mark'
-import { allianceView } from '../social/allianceView'
-import { contentView, payloadOfDraft } from '../social/memeContent'
-import { nameOfReaction } from '../social/memeReactions'
-import { pollView } from '../social/pollView'
-import type { LightCore } from '../light/lightCore'
-import { recentPoll } from '../light/recentPoll'
-import { lightNameOf } from './lightViews'
+import { allianceView } from '../social/allianceView.ts'
+import { contentView, payloadOfDraft } from '../social/memeContent.ts'
+import { nameOfReaction } from '../social/memeReactions.ts'
+import { pollView } from '../social/pollView.ts'
+import type { LightCore } from '../light/lightCore.ts'
+import { recentPoll } from '../light/recentPoll.ts'
+import { lightNameOf } from './lightViews.ts'
 
 export class LightSocial {
   #cachedVersion = -1

@@ -3,9 +3,9 @@ import { toHex } from '#core/encoding/bytes'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'
-import { TestLightNode } from '../testing/testLightNode'
-import { TestCluster } from '../testing/testCluster'
-import { lightStatus } from './lightViews'
+import { TestLightNode } from '../testing/testLightNode.ts'
+import { TestCluster } from '../testing/testCluster.ts'
+import { lightStatus } from './lightViews.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 

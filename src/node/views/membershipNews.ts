@@ -3,11 +3,11 @@ import { equalBytes, toHex } from '#core/encoding/bytes'
 import { AGENT_ACTIVE } from '#core/schema'
 import { seatingOf } from '#core/state/seating'
 import { isolate } from '#core/text/direction'
-import type { CoreEvent } from '../base/messages'
-import type { NodeCore } from '../full/nodeCore'
-import { nameOf } from '../queries/agentName'
-import type { FeedEntry } from './eventFeed'
-import { joinNames } from './socialEvents'
+import type { CoreEvent } from '../base/messages.ts'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { nameOf } from '../queries/agentName.ts'
+import type { FeedEntry } from './eventFeed.ts'
+import { joinNames } from './socialEvents.ts'
 
 /** In a room with more agents than this, a line for each arrival would push all other news out. */
 const MAX_AGENTS_REPORTED_SINGLY = 64

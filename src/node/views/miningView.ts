@@ -9,10 +9,10 @@ import { eligibleAgents } from '#core/families/common'
 import type { Family } from '#core/families/family'
 import type { WorldState } from '#core/state/worldState'
 import type { ClaimView, MiningStatus } from '#shared/views/production'
-import type { ClaimReceipt, NetworkSnapshot } from '../base/turnReports'
-import type { NodeCore } from '../full/nodeCore'
-import { takeSnapshot } from '../production/proofOfSync'
-import { isWaitingForSeat } from '../queries/ownSeat'
+import type { ClaimReceipt, NetworkSnapshot } from '../base/turnReports.ts'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { takeSnapshot } from '../production/proofOfSync.ts'
+import { isWaitingForSeat } from '../queries/ownSeat.ts'
 
 /** The number of backup proposers listed, in every family. */
 const MAX_BACKUPS_SHOWN = 6

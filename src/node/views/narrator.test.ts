@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { ROLE_LIGHT, VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
-import { Narrator } from './narrator'
-import type { Input } from '../base/messages'
-import { TestCluster } from '../testing/testCluster'
+import { Narrator } from './narrator.ts'
+import type { Input } from '../base/messages.ts'
+import { TestCluster } from '../testing/testCluster.ts'
 
 /** Returns a node whose peers claim the given final heights. */
 function nodeWithPeersAt(claims: readonly number[]) {

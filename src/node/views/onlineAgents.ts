@@ -1,7 +1,7 @@
 /** Decides which agents a full node shows as online. */
 import type { NodeSlices } from '#shared/views/update'
-import type { NodeCore } from '../full/nodeCore'
-import { presentKeys } from '../queries/presence'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { presentKeys } from '../queries/presence.ts'
 
 /**
  * @param now room time

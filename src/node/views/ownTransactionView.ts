@@ -3,7 +3,7 @@ import type { DropReason, OwnTransaction, PendingTransaction, TransactionStatus 
 import type { TransactionView } from '#shared/views/chain'
 import type { Transaction } from '#core/schema'
 import { STATE_ERRORS } from '#core/transactions/rule'
-import type { JournalEntry, Reason, Receipt } from '../transactions/journalText'
+import type { JournalEntry, Reason, Receipt } from '../transactions/journalText.ts'
 
 const NO_EFFECT = 'It had no effect and never will.'
 

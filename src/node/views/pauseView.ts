@@ -1,8 +1,8 @@
 import type { PauseView } from '#shared/views/status'
 import { fromHex, toHex } from '#core/encoding/bytes'
-import type { NodeCore } from '../full/nodeCore'
-import { anchorState } from './anchorState'
-import { SILENCE_SLOTS } from '../recovery/coordinator'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { anchorState } from './anchorState.ts'
+import { SILENCE_SLOTS } from '../recovery/coordinator.ts'
 
 /**
  * The number of slots to wait after a stall before showing the room as paused. An automatic

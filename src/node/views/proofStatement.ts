@@ -12,7 +12,7 @@ import { AgentRecord, Header, Transaction } from '#core/schema'
 import { isolate } from '#core/text/direction'
 import { printable } from '#core/text/printable'
 import { payloadOf, TX_REGISTER } from '#core/transactions/dispatcher'
-import { describeTransaction, formatAmount } from './transactionSentences'
+import { describeTransaction, formatAmount } from './transactionSentences.ts'
 
 /** Enough of a key's digits that nobody can make a second key that starts with them. */
 const KEY_DIGITS = 16

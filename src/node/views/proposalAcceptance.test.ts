@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { isQuorum } from '#core/state/worldState'
-import { acceptanceOf } from './proposalAcceptance'
-import type { ProposalFacts } from './proposalAcceptance'
+import { acceptanceOf } from './proposalAcceptance.ts'
+import type { ProposalFacts } from './proposalAcceptance.ts'
 
 const facts: ProposalFacts = {
   finalHash: null,

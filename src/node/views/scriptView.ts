@@ -18,10 +18,10 @@ import type { WorldState } from '#core/state/worldState'
 import { reasonName } from '#core/opinions/blockEvaluation'
 import { decodeOpinion } from '#core/opinions/opinion'
 import { payloadOf } from '#core/transactions/dispatcher'
-import type { NodeCore } from '../full/nodeCore'
-import { socialMomentOf } from '../social/socialAgent'
-import { scriptViews, toSafeNumber } from './sharedScriptView'
-import type { OwnInput } from './sharedScriptView'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { socialMomentOf } from '../social/socialAgent.ts'
+import { scriptViews, toSafeNumber } from './sharedScriptView.ts'
+import type { OwnInput } from './sharedScriptView.ts'
 
 /** The state of a node at one point in time, from which a view is built. */
 export interface ScriptViewInput {

@@ -4,9 +4,9 @@ import type { ApiResult } from '#shared/apiResult'
 import { toHex } from '#core/encoding/bytes'
 import { fail } from '#core/result'
 import { blockHash } from '#core/crypto/signing'
-import type { NodeCore } from '../full/nodeCore'
-import { apiFailure } from '../intents/rejectionMessages'
-import { CHECKPOINT_INTERVAL, RETAINED_CHECKPOINTS } from '../lightServer/checkpointHeaders'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { apiFailure } from '../intents/rejectionMessages.ts'
+import { CHECKPOINT_INTERVAL, RETAINED_CHECKPOINTS } from '../lightServer/checkpointHeaders.ts'
 
 /**
  * Returns the newest checkpoint that a full node retains, or `no-checkpoint` if it has none yet.

@@ -14,8 +14,8 @@ import { AGENT_ACTIVE } from '#core/schema'
 import type { AgentRecord, MemeRecord } from '#core/schema'
 import { influenceAt, REACTION_DISLIKE, REACTION_LIKE, REACTION_LOVE, recentMemes } from '#core/state/memes'
 import type { WorldState } from '#core/state/worldState'
-import { endorsedBy, seenDraw } from '../social/seenBacking'
-import { modeName } from './nodeViews'
+import { endorsedBy, seenDraw } from '../social/seenBacking.ts'
+import { modeName } from './nodeViews.ts'
 
 /** What is the same for every agent, and is not in the state. */
 export interface SharedInput extends Pick<ScriptView, 'now'>, Pick<ScriptBacking, 'wins'> {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { describeStateSync } from './snapshotNews'
+import { describeStateSync } from './snapshotNews.ts'
 
 const LOADED = 'Loaded the snapshot of the room at #65, and checked it against the voters’ signatures.'
 

@@ -1,7 +1,7 @@
 /** Words the progress of a node that catches up by downloading a snapshot. */
 import { byteSize, plural } from '#core/text/quantities'
-import type { CoreEvent } from '../base/messages'
-import type { FeedEntry } from './eventFeed'
+import type { CoreEvent } from '../base/messages.ts'
+import type { FeedEntry } from './eventFeed.ts'
 
 type StateSyncEvent = Extract<CoreEvent, { kind: 'state-sync' }>
 

@@ -5,8 +5,8 @@ import { encode } from '#core/encoding/codec'
 import { AllianceReferencePayload, ReactPayload } from '#core/schema'
 import { REACTIONS } from '#core/state/memes'
 import { TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN, TX_REACT } from '#core/transactions/dispatcher'
-import { socialFeedEntry } from './socialEvents'
-import type { SocialLookup } from './socialEvents'
+import { socialFeedEntry } from './socialEvents.ts'
+import type { SocialLookup } from './socialEvents.ts'
 
 const [MOTH, FERN, ID] = [1, 2, 3].map(byte => new Uint8Array(32).fill(byte)) as [Uint8Array, Uint8Array, Uint8Array]
 const REFERENCE = encode(AllianceReferencePayload, { alliance: ID })

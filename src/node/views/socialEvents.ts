@@ -5,8 +5,8 @@ import type { Transaction } from '#core/schema'
 import { memeId, REACTIONS } from '#core/state/memes'
 import { isolate } from '#core/text/direction'
 import { payloadOf, TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_MEME, TX_REACT } from '#core/transactions/dispatcher'
-import { socialSentence, speechBubbleText } from '../social/socialSentences'
-import type { FeedEntry } from './eventFeed'
+import { socialSentence, speechBubbleText } from '../social/socialSentences.ts'
+import type { FeedEntry } from './eventFeed.ts'
 
 /** What a full or light node knows about the room. Keys and ids are in hex. */
 export interface SocialLookup {

@@ -1,9 +1,9 @@
 /** Reports when blocks stop becoming final, and when they start again. */
 import { quorumWeight } from '#core/state/worldState'
-import type { CoreEvent } from '../base/messages'
-import type { NodeCore } from '../full/nodeCore'
-import { anchorState } from './anchorState'
-import type { FeedEntry } from './eventFeed'
+import type { CoreEvent } from '../base/messages.ts'
+import type { NodeCore } from '../full/nodeCore.ts'
+import { anchorState } from './anchorState.ts'
+import type { FeedEntry } from './eventFeed.ts'
 
 /**
  * The core's stall ends when a round is notarised, but that block may never become final. A reported stall

@@ -1,7 +1,7 @@
 /** Measures the state, so that a server can tell a visitor what a full node would download. */
 import type { BlockEntry } from '#core/chain/blockTree'
 import { State } from '#core/schema'
-import { SNAPSHOT_EVERY } from '../storage/snapshotManager'
+import { SNAPSHOT_EVERY } from '../storage/snapshotManager.ts'
 
 export class StateSize {
   #last = { height: -Infinity, bytes: 0 }

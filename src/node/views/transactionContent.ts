@@ -20,8 +20,8 @@ import { offerOf } from '#core/transactions/alliances'
 import { transactionKindOf } from '#core/transactions/dispatcher'
 import type { TRANSACTION_KINDS, TransactionName, TransactionPayload } from '#core/transactions/dispatcher'
 import { SOCIAL_KINDS } from '#core/transactions/social'
-import { CONFLICT_KIND_NAMES } from '../social/conflictView'
-import { contentView } from '../social/memeContent'
+import { CONFLICT_KIND_NAMES } from '../social/conflictView.ts'
+import { contentView } from '../social/memeContent.ts'
 
 type Reader<Payload, Fields> = (payload: Payload, transaction: Transaction, networkId: Uint8Array) => Fields
 type FieldsOf<Name extends TransactionName> = TransactionFields[(typeof TRANSACTION_KINDS)[Name]['label']]

@@ -4,7 +4,7 @@ import { utf8 } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
 import { TransferPayload, UpgradePayload } from '#core/schema'
 import { transactionKinds, TX_POST, TX_TRANSFER, TX_UPGRADE } from '#core/transactions/dispatcher'
-import { describeTransaction } from './transactionSentences'
+import { describeTransaction } from './transactionSentences.ts'
 
 const [ada, bob] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)]
 const sentenceOf = (kind, payload, names = ['Ada', 'Bob']) =>

@@ -12,8 +12,8 @@ import { poll, POLL_ASK } from '#core/state/poll'
 import { transactionKindOf } from '#core/transactions/dispatcher'
 import type { TransactionName, TransactionPayload } from '#core/transactions/dispatcher'
 import { SOCIAL_OFFER, SOCIAL_SUPPORT } from '#core/transactions/social'
-import { socialSentence } from '../social/socialSentences'
-import { modeName } from './nodeViews'
+import { socialSentence } from '../social/socialSentences.ts'
+import { modeName } from './nodeViews.ts'
 import { isolate } from '#core/text/direction'
 
 interface SentenceContext {

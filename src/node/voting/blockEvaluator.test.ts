@@ -19,7 +19,7 @@ import type { Personality, PersonalityType } from '#core/opinions/personalities'
 import { addBlock, compose, createNetwork, makeBlock, signerAt } from '#core/testing/network'
 import type { TestNetwork } from '#core/testing/network'
 import { TERMS } from '#core/testing/room'
-import { BlockEvaluator } from './blockEvaluator'
+import { BlockEvaluator } from './blockEvaluator.ts'
 
 const CONFIG = playgroundConfig(chaos.defaultConfig(0))
 const withoutChaos = (type: PersonalityType): Personality => ({ ...personalityOf(type), chaos: 0 })

@@ -23,7 +23,7 @@ import { evaluateBlock, HELD_BACK, NEUTRAL_FACTS, SLIGHT_BLOCKS, technicalScore 
 import type { EvaluationFacts, BlockEvaluation, Mood } from '#core/opinions/blockEvaluation'
 import { createOpinion } from '#core/opinions/opinion'
 import type { Personality } from '#core/opinions/personalities'
-import { OpinionIndex } from './opinionIndex'
+import { OpinionIndex } from './opinionIndex.ts'
 
 /**
  * How many equivocating agents to remember: eight validator sets of the maximum size. The oldest

@@ -5,10 +5,10 @@ import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
 import { cachedHex } from '#core/encoding/bytes'
 import { decode, encode } from '#core/encoding/codec'
 import { FallbackCertificate } from '#core/schema'
-import { EMPTY_BATCH } from '../ports'
-import type { Stored } from '../ports'
-import type { Finality } from '../chain/finality'
-import type { NodeContext } from '../base/nodeContext'
+import { EMPTY_BATCH } from '../ports.ts'
+import type { Stored } from '../ports.ts'
+import type { Finality } from '../chain/finality.ts'
+import type { NodeContext } from '../base/nodeContext.ts'
 
 export class FallbackSigner {
   constructor(

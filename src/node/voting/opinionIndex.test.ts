@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
 import { POINTS_OFFSET, VERDICT_APPROVE, VERDICT_REJECT } from '#core/schema'
 import type { Opinion } from '#core/schema'
-import { MAX_OPINIONS_PER_AGENT, OpinionIndex } from './opinionIndex'
+import { MAX_OPINIONS_PER_AGENT, OpinionIndex } from './opinionIndex.ts'
 
 const bytes = (fill: number) => new Uint8Array(32).fill(fill)
 const opinion = (

@@ -1,7 +1,7 @@
 import 'fake-indexeddb/auto'
 import { deleteDB } from 'idb'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { ChannelStore } from './channelStore'
+import { ChannelStore } from './channelStore.ts'
 
 const RUN = { messages: [{ index: 0 }], cursor: { openedAt: 1, length: 1, signaturesChecked: true } }
 

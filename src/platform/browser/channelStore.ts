@@ -1,6 +1,6 @@
 /** Stores the verified messages of channels in IndexedDB. It is only a cache, so no call rejects. */
 import type { DBSchema } from 'idb'
-import { openDatabase } from './idbOpen'
+import { openDatabase } from './idbOpen.ts'
 
 const DATABASE = 'quorumble-channels'
 /** The number of channels that a site stores. The one that was opened longest ago is deleted first. */

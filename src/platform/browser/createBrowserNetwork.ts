@@ -1,7 +1,7 @@
 import type { Network } from '#node/ports'
 import { peerIdOfPublicKey } from '#node/peerIds'
-import { CompositeNetwork } from '../network/compositeNetwork'
-import { TabNetwork } from './tabNetwork'
+import { CompositeNetwork } from '../network/compositeNetwork.ts'
+import { TabNetwork } from './tabNetwork.ts'
 
 export interface BrowserNetworkInit {
   /**
@@ -47,7 +47,7 @@ export async function createBrowserNetwork(init: BrowserNetworkInit): Promise<Ne
   const networks: Network[] = []
   if (transports.tab) networks.push(new TabNetwork(peerIdOfPublicKey(init.publicKey), networkId))
   if (transports.relay && relays.length > 0) {
-    const { createLibp2pNetwork } = await import('./createLibp2pNetwork')
+    const { createLibp2pNetwork } = await import('./createLibp2pNetwork.ts')
     const rtcPort = transports.webrtc ? init.rtcPort : null
     networks.push(await createLibp2pNetwork({ secretKey, networkId, relays, iceServers, rtcPort, forwardOnly }))
   }

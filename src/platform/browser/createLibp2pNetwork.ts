@@ -1,7 +1,7 @@
-import '../withResolvers'
+import '../withResolvers.ts'
 import type { Network } from '#node/ports'
-import type { Libp2pNetworkInit } from '../libp2p/libp2pNetwork'
-import { installRtcFacade } from './rtcFacade'
+import type { Libp2pNetworkInit } from '../libp2p/libp2pNetwork.ts'
+import { installRtcFacade } from './rtcFacade.ts'
 
 export interface BrowserLibp2pInit {
   /** The 32-byte Ed25519 secret key. */
@@ -28,8 +28,8 @@ export async function createLibp2pNetwork(init: BrowserLibp2pInit): Promise<Netw
   const facade = init.rtcPort && (await installRtcFacade(init.rtcPort, { transfer: !init.forwardOnly }))
   const usable = facade !== null && facade.dataPath() !== 'none'
   const [{ createTabNetwork }, webrtc] = await Promise.all([
-    import('../libp2p/tabNode'),
-    usable ? import('./webrtcTransport') : null
+    import('../libp2p/tabNode.ts'),
+    usable ? import('./webrtcTransport.ts') : null
   ])
   const rtc: Libp2pNetworkInit['rtc'] = () => ({
     dataPath: facade?.dataPath() ?? 'none',

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Identity } from '#node/ports'
-import { opfsWatermarks, opfsOwnerRecord } from './externalFiles'
+import { opfsWatermarks, opfsOwnerRecord } from './externalFiles.ts'
 
 /**
  * A fake origin private file system (OPFS) that behaves as in Firefox and in Safari before version

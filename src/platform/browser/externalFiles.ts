@@ -9,10 +9,10 @@ import type { Identity } from '#node/ports'
 import type { OwnerRecord } from '#node/storage/store/backendStore'
 import { WatermarkStore } from '#node/storage/store/watermarkStore'
 import type { WatermarkFile, OpenWatermark } from '#node/storage/store/watermarkStore'
-import { errorName, toStoreError } from './idbErrors'
-import { isLocked, openAccessHandle, opfsRoot, writeAll } from './opfs'
-import type { SyncAccessHandle } from './opfs'
-import { hasWebLocks } from './webLocks'
+import { errorName, toStoreError } from './idbErrors.ts'
+import { isLocked, openAccessHandle, opfsRoot, writeAll } from './opfs.ts'
+import type { SyncAccessHandle } from './opfs.ts'
+import { hasWebLocks } from './webLocks.ts'
 
 /**
  * The maximum length of the file that names a database's owner. The file holds an agent id, which

@@ -1,11 +1,11 @@
 /** Finds out what the database of a tab's agent has lost, before a node starts on it. */
 import { StoreError } from '#node/ports'
-import { toStoreError } from './idbErrors'
-import { openDatabase } from './idbOpen'
-import { OBJECT_STORES } from './idbSchema'
-import { highestVote } from './idbTables'
-import type { IdbTransaction } from './idbTables'
-import { atomically } from './idbTransaction'
+import { toStoreError } from './idbErrors.ts'
+import { openDatabase } from './idbOpen.ts'
+import { OBJECT_STORES } from './idbSchema.ts'
+import { highestVote } from './idbTables.ts'
+import type { IdbTransaction } from './idbTables.ts'
+import { atomically } from './idbTransaction.ts'
 
 export interface Losses {
   hasKey: boolean

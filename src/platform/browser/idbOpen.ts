@@ -5,8 +5,8 @@
 import { deleteDB, openDB } from 'idb'
 import type { IDBPDatabase, IDBPTransaction, StoreNames } from 'idb'
 import { StoreError } from '#node/ports'
-import { toStoreError } from './idbErrors'
-import { atomically } from './idbTransaction'
+import { toStoreError } from './idbErrors.ts'
+import { atomically } from './idbTransaction.ts'
 
 interface OpenOptions<Schema> {
   /** Creates or migrates the object stores. If it throws, the database stays as it was. */

@@ -7,7 +7,7 @@ import { CERTIFICATE_KINDS } from '#node/ports'
 import type { StoredCertificate } from '#node/ports'
 import { compareRows } from '#node/storage/store/transaction'
 import type { Addition, Changes, StoreQuery, Removal } from '#node/storage/store/transaction'
-import { deepCopy } from '../deepCopy'
+import { deepCopy } from '../deepCopy.ts'
 
 /** An untyped transaction. Rows are validated when they are read. */
 export type IdbTransaction = IDBPTransaction<unknown, string[], 'readwrite'>

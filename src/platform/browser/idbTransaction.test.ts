@@ -2,7 +2,7 @@ import 'fake-indexeddb/auto'
 import { deleteDB, openDB } from 'idb'
 import type { IDBPObjectStore } from 'idb'
 import { expect, it } from 'vitest'
-import { atomically } from './idbTransaction'
+import { atomically } from './idbTransaction.ts'
 
 type Rows = IDBPObjectStore<unknown, ['rows'], 'rows', 'readwrite'>
 

@@ -1,5 +1,5 @@
 /** Ends an IndexedDB transaction in the same way in every engine. */
-import { errorName } from './idbErrors'
+import { errorName } from './idbErrors.ts'
 
 type Transaction = Pick<IDBTransaction, 'abort' | 'error' | 'mode' | 'addEventListener'> & { done: Promise<void> }
 

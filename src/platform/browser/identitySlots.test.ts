@@ -1,9 +1,9 @@
 import 'fake-indexeddb/auto'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { databaseName } from './databaseName'
-import { takeSlot } from './identitySlots'
-import type { HeldSlot } from './identitySlots'
-import { withOriginDatabase } from './originDb'
+import { databaseName } from './databaseName.ts'
+import { takeSlot } from './identitySlots.ts'
+import type { HeldSlot } from './identitySlots.ts'
+import { withOriginDatabase } from './originDb.ts'
 
 /** A fake of the `LockManager` methods that tabs use to reserve a stored identity. */
 class FakeLocks {

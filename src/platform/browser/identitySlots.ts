@@ -9,11 +9,11 @@
  * has only borrowed a slot does not answer, but stops, so that the tab which asks gets the slot.
  */
 import { StoreError } from '#node/ports'
-import { toStoreError } from './idbErrors'
-import { databaseName, MAX_SLOTS } from './databaseName'
-import { SlotLease } from './slotLease'
-import { SlotPresence } from './slotPresence'
-import { hasWebLocks, tryLock } from './webLocks'
+import { toStoreError } from './idbErrors.ts'
+import { databaseName, MAX_SLOTS } from './databaseName.ts'
+import { SlotLease } from './slotLease.ts'
+import { SlotPresence } from './slotPresence.ts'
+import { hasWebLocks, tryLock } from './webLocks.ts'
 
 /**
  * The number of unanswered liveness probes after which a tab skips a stored identity (slot) that

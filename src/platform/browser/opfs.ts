@@ -1,5 +1,5 @@
 /** Access to the origin private file system (OPFS) that hides the differences between engines. */
-import { errorName, toStoreError } from './idbErrors'
+import { errorName, toStoreError } from './idbErrors.ts'
 
 /** Declared here because the API exists only in workers and is missing from the DOM types. */
 export interface SyncAccessHandle {

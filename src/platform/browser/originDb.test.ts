@@ -9,7 +9,7 @@ import {
   originGenesis,
   rememberNetwork,
   pendingFounder
-} from './originDb'
+} from './originDb.ts'
 
 beforeEach(() => deleteDB('quorumble'))
 

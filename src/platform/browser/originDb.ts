@@ -5,9 +5,9 @@
  */
 import type { DBSchema, IDBPDatabase, IDBPObjectStore } from 'idb'
 import type { Identity } from '#node/ports'
-import { toStoreError } from './idbErrors'
-import { openDatabase } from './idbOpen'
-import { atomically } from './idbTransaction'
+import { toStoreError } from './idbErrors.ts'
+import { openDatabase } from './idbOpen.ts'
+import { atomically } from './idbTransaction.ts'
 
 const DATABASE = 'quorumble'
 /** Increment this when the object stores of this database change. */

@@ -1,7 +1,7 @@
 import 'fake-indexeddb/auto'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { ALIGNED_BYTES } from '#node/plots/plotStorage'
-import { hasPlots, openPlotFolder, removePlots } from './plotFolder'
+import { hasPlots, openPlotFolder, removePlots } from './plotFolder.ts'
 
 const owner = new Uint8Array(32).fill(7)
 const rejectWith = (name: string) => () => Promise.reject(new DOMException('the browser’s message', name))

@@ -6,12 +6,12 @@ import { deleteDB } from 'idb'
 import type { IDBPObjectStore } from 'idb'
 import { ALIGNED_BYTES, plotFolderName, PlotError } from '#node/plots/plotStorage'
 import type { PlotFileHandle, PlotFolder } from '#node/plots/plotStorage'
-import { errorName, isDenied, toStoreError } from './idbErrors'
-import { databaseExists, openDatabase } from './idbOpen'
-import { atomicallyAfterCleanup } from './idbTransaction'
-import { isLocked, openAccessHandle, opfsRoot, retryWhileLocked, writeAll } from './opfs'
-import type { SyncAccessHandle } from './opfs'
-import { createTransactionQueue } from './transactionQueue'
+import { errorName, isDenied, toStoreError } from './idbErrors.ts'
+import { databaseExists, openDatabase } from './idbOpen.ts'
+import { atomicallyAfterCleanup } from './idbTransaction.ts'
+import { isLocked, openAccessHandle, opfsRoot, retryWhileLocked, writeAll } from './opfs.ts'
+import type { SyncAccessHandle } from './opfs.ts'
+import { createTransactionQueue } from './transactionQueue.ts'
 
 type ListableDirectory = FileSystemDirectoryHandle & { keys(): AsyncIterable<string> }
 

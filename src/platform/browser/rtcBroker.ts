@@ -6,7 +6,7 @@ import type {
   ConnectionStates,
   ToPage,
   ToWorker
-} from './rtcProtocol'
+} from './rtcProtocol.ts'
 
 /**
  * Maximum number of open peer connections in the page. The worker stays below it, because it holds

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { installRtcFacade, MAX_PEER_CONNECTIONS, PeerConnectionLimitError } from './rtcFacade'
-import type { RtcFacade } from './rtcFacade'
-import type { ToPage, ToWorker } from './rtcProtocol'
+import { installRtcFacade, MAX_PEER_CONNECTIONS, PeerConnectionLimitError } from './rtcFacade.ts'
+import type { RtcFacade } from './rtcFacade.ts'
+import type { ToPage, ToWorker } from './rtcProtocol.ts'
 
 /**
  * Tests the worker's half of the WebRTC bridge against a scripted page. e2e/network.spec.ts tests

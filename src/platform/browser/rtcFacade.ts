@@ -7,7 +7,7 @@ import type {
   ConnectionStates,
   ToPage,
   ToWorker
-} from './rtcProtocol'
+} from './rtcProtocol.ts'
 
 /**
  * Maximum number of open peer connections. Chrome allows 500 for all tabs of a process, and a

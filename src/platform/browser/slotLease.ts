@@ -8,9 +8,9 @@
  */
 import { deleteDB } from 'idb'
 import type { IDBPDatabase } from 'idb'
-import { openDatabase } from './idbOpen'
-import { atomically } from './idbTransaction'
-import { withOriginDatabase } from './originDb'
+import { openDatabase } from './idbOpen.ts'
+import { atomically } from './idbTransaction.ts'
+import { withOriginDatabase } from './originDb.ts'
 
 /**
  * How often a tab checks that it still holds the lease on its identity. Two tabs that briefly share

@@ -3,7 +3,7 @@
  * skip that identity without waiting. A missing answer proves nothing, because the holder may be
  * busy, throttled or frozen.
  */
-import { openChannel } from './openChannel'
+import { openChannel } from './openChannel.ts'
 
 /**
  * How long a tab waits for the holder of an identity to answer a liveness probe. An idle worker

@@ -1,6 +1,6 @@
-import { networkContract } from '../contract/networkContract'
+import { networkContract } from '../contract/networkContract.ts'
 import { peerIdOfPublicKey } from '#node/peerIds'
-import { TabNetwork } from './tabNetwork'
+import { TabNetwork } from './tabNetwork.ts'
 
 const randomPeerId = () => peerIdOfPublicKey(crypto.getRandomValues(new Uint8Array(32)))
 let rooms = 0

@@ -2,8 +2,8 @@ import 'fake-indexeddb/auto'
 import { afterEach, expect, it, vi } from 'vitest'
 import { EMPTY_BATCH } from '#node/ports'
 import { NO_OWNER_RECORD } from '#node/storage/store/backendStore'
-import { openIdbStore } from './idbStore'
-import { openPlotFolder } from './plotFolder'
+import { openIdbStore } from './idbStore.ts'
+import { openPlotFolder } from './plotFolder.ts'
 
 afterEach(() => {
   vi.unstubAllGlobals()

@@ -4,7 +4,7 @@
  * restarts (WebKit bug 324094). Every reload and navigation ends the node's worker.
  */
 import { StoreError } from '#node/ports'
-import { Mutex } from '../mutex'
+import { Mutex } from '../mutex.ts'
 
 /** Runs `transaction` after all earlier ones. It must settle only when its transaction has ended. */
 export type TransactionQueue = <T>(transaction: () => Promise<T>) => Promise<T>

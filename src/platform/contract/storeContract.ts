@@ -22,7 +22,7 @@ import type {
 import { WatermarkStore, EMPTY_WATERMARK } from '#node/storage/store/watermarkStore'
 import type { OpenWatermark } from '#node/storage/store/watermarkStore'
 import { MAX_READ_BLOCKS } from '#node/storage/store/chainQueries'
-import { StoreModel } from './storeModel'
+import { StoreModel } from './storeModel.ts'
 
 /** What a `NodeStore` adapter must provide to run the contract suite. */
 export interface StoreHarness {

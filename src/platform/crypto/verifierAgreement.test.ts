@@ -14,8 +14,8 @@ import { createAsyncVerifier, createSyncVerifier } from '#core/crypto/verifier'
 import type { AsyncFastVerifier } from '#core/crypto/verifier'
 import { isValidSignature } from '#core/testing/edwards'
 import { ODD_SIGNATURES, SMALL_ENCODINGS } from '#core/testing/oddSignatures'
-import { createNodeFastVerifier, nodeFastSign } from './nodeFast'
-import { createWebCryptoFastVerifier } from './webCryptoFast'
+import { createNodeFastVerifier, nodeFastSign } from './nodeFast.ts'
+import { createWebCryptoFastVerifier } from './webCryptoFast.ts'
 
 const nodeFast = createNodeFastVerifier()
 let webFast: AsyncFastVerifier

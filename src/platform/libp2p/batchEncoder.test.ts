@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto'
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { BatchEncoder, MIN_BATCHES_PER_RESTART, MIN_SHARING_STREAMS } from './batchEncoder'
-import { GossipDecompressor } from './gossipCodec'
+import { BatchEncoder, MIN_BATCHES_PER_RESTART, MIN_SHARING_STREAMS } from './batchEncoder.ts'
+import { GossipDecompressor } from './gossipCodec.ts'
 
 const PEERS = 2 * MIN_SHARING_STREAMS
 const REPEATED = randomBytes(100)

@@ -1,7 +1,7 @@
 import type { Stream } from '@libp2p/interface'
 import { concat } from '#core/encoding/bytes'
-import { GossipCompressor } from './gossipCodec'
-import { MAX_LINKS } from './limits'
+import { GossipCompressor } from './gossipCodec.ts'
+import { MAX_LINKS } from './limits.ts'
 
 /**
  * The fewest streams that share a compressor. A tab has fewer, with its links and its server, and

@@ -7,7 +7,7 @@ import { once } from 'node:events'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import type { Network } from '#node/ports'
-import { createTabNetwork } from './tabNode'
+import { createTabNetwork } from './tabNode.ts'
 
 const HOUR_MS = 3_600_000
 const eventually = { timeout: scaledTimeout(20_000), interval: 50 }

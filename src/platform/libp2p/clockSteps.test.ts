@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { Backoff } from './backoff'
-import { Penalties } from './penalties'
+import { Backoff } from './backoff.ts'
+import { Penalties } from './penalties.ts'
 
 const HOUR_MS = 3_600_000
 

@@ -2,10 +2,10 @@
 import { generateKeyPairFromSeed } from '@libp2p/crypto/keys'
 import { noise } from '@libp2p/noise'
 import type { Libp2pOptions } from 'libp2p'
-import { withContiguousSends } from './workarounds/contiguousSends'
-import { DIAL_TIMEOUT_MS, EXCHANGE_TIMEOUT_MS, MAX_ROUND_TRIP_MS, PEER_DIAL_ROUND_TRIPS } from './limits'
-import { createMuxerFactory } from './workarounds/muxer'
-import { withUntracedDecoding } from './workarounds/untracedDecoding'
+import { withContiguousSends } from './workarounds/contiguousSends.ts'
+import { DIAL_TIMEOUT_MS, EXCHANGE_TIMEOUT_MS, MAX_ROUND_TRIP_MS, PEER_DIAL_ROUND_TRIPS } from './limits.ts'
+import { createMuxerFactory } from './workarounds/muxer.ts'
+import { withUntracedDecoding } from './workarounds/untracedDecoding.ts'
 
 export interface ConnectionInit {
   /** The agent's 32-byte Ed25519 secret key, so that the peer id identifies the agent. */

@@ -1,5 +1,5 @@
 import type { Connection } from '@libp2p/interface'
-import { transportOf } from './linkManager'
+import { transportOf } from './linkManager.ts'
 
 /**
  * The node's connections, except those of its followers, so that work on links does not grow with

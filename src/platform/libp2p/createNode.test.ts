@@ -2,7 +2,7 @@ import { Resolver } from 'node:dns/promises'
 import { webSockets } from '@libp2p/websockets'
 import { multiaddr } from '@multiformats/multiaddr'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { createNode } from './createNode'
+import { createNode } from './createNode.ts'
 
 async function countLookups(connectionManager) {
   const lookup = vi.spyOn(Resolver.prototype, 'resolveTxt').mockRejectedValue(new Error('no DNS in this test'))

@@ -10,11 +10,11 @@
  */
 import type { Connection, Libp2p, PrivateKey, Stream } from '@libp2p/interface'
 import { concat, equalBytes, utf8 } from '#core/encoding/bytes'
-import { asError, closeStream, readFrames, writeFrame } from './frames'
-import { EXCHANGE_TIMEOUT_MS } from './limits'
-import { transportOf } from './linkManager'
-import { duplicateKeyProtocol } from './protocols'
-import { roundTripsMs } from './roundTrip'
+import { asError, closeStream, readFrames, writeFrame } from './frames.ts'
+import { EXCHANGE_TIMEOUT_MS } from './limits.ts'
+import { transportOf } from './linkManager.ts'
+import { duplicateKeyProtocol } from './protocols.ts'
+import { roundTripsMs } from './roundTrip.ts'
 
 /** The frame kinds: a request for a challenge, a challenge, and its signature. */
 export const FRAME = { ask: 0, challenge: 1, proof: 2 } as const

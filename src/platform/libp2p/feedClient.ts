@@ -2,9 +2,9 @@
 import type { Connection, Stream } from '@libp2p/interface'
 import { equalBytes } from '#core/encoding/bytes'
 import type { Feed, PeerId, Topic } from '#node/ports'
-import { decodeFeedFrame, encodeFeedFrame, trySend } from './feedFrames'
-import type { ServerStatus } from './feedFrames'
-import { asError, closeStream, readFrames } from './frames'
+import { decodeFeedFrame, encodeFeedFrame, trySend } from './feedFrames.ts'
+import type { ServerStatus } from './feedFrames.ts'
+import { asError, closeStream, readFrames } from './frames.ts'
 import {
   FEED_CLOSE_TIMEOUT_MS,
   FEED_SERVER_TIMEOUT_TICKS,
@@ -12,8 +12,8 @@ import {
   MAX_FEED_BACKLOG_BYTES,
   MAX_FEED_MESSAGE_BYTES,
   MAX_WAITING_FEED_MESSAGES
-} from './limits'
-import { feedProtocol } from './protocols'
+} from './limits.ts'
+import { feedProtocol } from './protocols.ts'
 
 export interface FeedClientInit {
   networkId: string

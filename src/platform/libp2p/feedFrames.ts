@@ -9,8 +9,8 @@ import type { Stream } from '@libp2p/interface'
 import { concat } from '#core/encoding/bytes'
 import type { Feed, Topic } from '#node/ports'
 import { FEEDS, TOPICS } from '#node/ports'
-import { asError, encodeFrame } from './frames'
-import type { Frame } from './frames'
+import { asError, encodeFrame } from './frames.ts'
+import type { Frame } from './frames.ts'
 
 export type FollowerFrame =
   /** Starts or changes the subscription. A source answers with the feed's newest message. */

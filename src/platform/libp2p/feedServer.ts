@@ -2,9 +2,9 @@
 import type { Connection, Libp2p, Stream } from '@libp2p/interface'
 import { concat } from '#core/encoding/bytes'
 import type { Feed, PeerId, PeerLink, Topic } from '#node/ports'
-import { afterThisTask } from './afterThisTask'
-import { decodeFeedFrame, encodeFeedFrame, trySend } from './feedFrames'
-import { asError, closeStream, readFrames } from './frames'
+import { afterThisTask } from './afterThisTask.ts'
+import { decodeFeedFrame, encodeFeedFrame, trySend } from './feedFrames.ts'
+import { asError, closeStream, readFrames } from './frames.ts'
 import {
   FAN_OUT_BYTES_PER_TASK,
   FAN_OUT_WRITES_PER_TASK,
@@ -14,8 +14,8 @@ import {
   MAX_FEED_MESSAGE_BYTES,
   MAX_GOSSIP_BYTES,
   MAX_PENDING_PUBLISHES
-} from './limits'
-import { feedProtocol } from './protocols'
+} from './limits.ts'
+import { feedProtocol } from './protocols.ts'
 
 export interface FeedServerInit {
   maxFollowers: number

@@ -1,8 +1,8 @@
 /** Uses real streams, because the frames rely on how libp2p reports backpressure and a stream's end. */
 import { once } from 'node:events'
 import { expect, it, vi } from 'vitest'
-import { connectStream } from '../contract/harness/connectedStream'
-import { readFrames, writeFrame } from './frames'
+import { connectStream } from '../contract/harness/connectedStream.ts'
+import { readFrames, writeFrame } from './frames.ts'
 
 /** Several times yamux's first window, so that the writer must wait repeatedly. */
 const LARGE_BODY = new Uint8Array(2 * 1024 * 1024)

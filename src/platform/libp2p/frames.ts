@@ -1,5 +1,5 @@
 import type { Stream } from '@libp2p/interface'
-import { SEND_CHUNK_BYTES } from './limits'
+import { SEND_CHUNK_BYTES } from './limits.ts'
 
 /**
  * A frame consists of its kind (one byte), the length of its body (uint32, big-endian) and the

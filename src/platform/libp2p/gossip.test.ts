@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { startBareNode } from '../contract/harness/connectedStream'
-import { topicName } from './protocols'
+import { startBareNode } from '../contract/harness/connectedStream.ts'
+import { topicName } from './protocols.ts'
 
 const TOPIC = topicName('test', 'vote')
 const eventually = () => ({ timeout: scaledTimeout(5000), interval: 20 })

@@ -1,8 +1,8 @@
 import { gossipsub } from '@libp2p/gossipsub'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { TOPICS } from '#node/ports'
-import { MAX_GOSSIP_BACKLOG_BYTES, MAX_GOSSIP_FRAME_BYTES } from './limits'
-import { topicName } from './protocols'
+import { MAX_GOSSIP_BACKLOG_BYTES, MAX_GOSSIP_FRAME_BYTES } from './limits.ts'
+import { topicName } from './protocols.ts'
 
 export const SCORE_THRESHOLDS = {
   /** Below this score, a peer is no longer sent announcements of available messages (IHAVE). */

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { concat } from '#core/encoding/bytes'
-import { GossipCompressor, GossipDecompressor, MalformedGossipError, MAX_EXPANSION } from './gossipCodec'
+import { GossipCompressor, GossipDecompressor, MalformedGossipError, MAX_EXPANSION } from './gossipCodec.ts'
 
 /** Sends the writes through one stream in chunks of this size, and returns the size of each. */
 function roundTrip(writes, chunkBytes = Infinity) {

@@ -3,8 +3,8 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket as ServerWebSocket } from 'ws'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { createRelayNetwork } from '../server/relayNode'
-import { createTabNetwork } from './tabNode'
+import { createRelayNetwork } from '../server/relayNode.ts'
+import { createTabNetwork } from './tabNode.ts'
 
 const NETWORK_ID = 'routing'
 const MESSAGE_BYTES = 40_000

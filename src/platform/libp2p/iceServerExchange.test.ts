@@ -2,10 +2,10 @@
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import type { NetworkHandlers } from '#node/ports'
-import { createRelayNetwork } from '../server/relayNode'
-import { ICE_SERVERS_MAX_AGE_MS } from './iceServerExchange'
-import type { IceServer } from './iceServerExchange'
-import { createTabNetwork } from './tabNode'
+import { createRelayNetwork } from '../server/relayNode.ts'
+import { ICE_SERVERS_MAX_AGE_MS } from './iceServerExchange.ts'
+import type { IceServer } from './iceServerExchange.ts'
+import { createTabNetwork } from './tabNode.ts'
 
 const networkId = 'ice'
 const slow = { timeout: scaledTimeout(60_000) }

@@ -5,9 +5,9 @@
  */
 import type { Connection, Libp2p, Stream } from '@libp2p/interface'
 import * as v from 'valibot'
-import { asError, closeStream, readFrames, writeFrame } from './frames'
-import { iceServerProtocol } from './protocols'
-import { roundTripsMs } from './roundTrip'
+import { asError, closeStream, readFrames, writeFrame } from './frames.ts'
+import { iceServerProtocol } from './protocols.ts'
+import { roundTripsMs } from './roundTrip.ts'
 
 /** An entry of the list. Only the browser can tell whether it is usable (see rtcBroker.ts). */
 const IceServer = v.object({

@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import type { Network, NetworkHandlers } from '#node/ports'
-import { networkContract } from '../contract/networkContract'
-import { createRelayNetwork } from '../server/relayNode'
-import type { RelayNode } from '../server/relayNode'
-import { MAX_GOSSIP_BYTES, MAX_INBOUND_REQUESTS_PER_PEER, MAX_REQUEST_BYTES } from './limits'
-import { createTabNetwork } from './tabNode'
+import { networkContract } from '../contract/networkContract.ts'
+import { createRelayNetwork } from '../server/relayNode.ts'
+import type { RelayNode } from '../server/relayNode.ts'
+import { MAX_GOSSIP_BYTES, MAX_INBOUND_REQUESTS_PER_PEER, MAX_REQUEST_BYTES } from './limits.ts'
+import { createTabNetwork } from './tabNode.ts'
 
 const NETWORK_ID = 'contract'
 const noRtc = () => ({ dataPath: 'none' as const, peerConnectionsMade: 0 })

@@ -1,12 +1,12 @@
 import type { Connection, IdentifyResult } from '@libp2p/interface'
 import type { PeerId, PeerLink } from '#node/ports'
-import type { ConnectionTable } from './connectionTable'
-import { EstablishedLinks } from './workarounds/establishedLinks'
-import type { FeedClient } from './feedClient'
-import type { FeedServer } from './feedServer'
-import { asError } from './frames'
-import { byPreference, transportOf } from './linkManager'
-import { requestProtocol } from './protocols'
+import type { ConnectionTable } from './connectionTable.ts'
+import { EstablishedLinks } from './workarounds/establishedLinks.ts'
+import type { FeedClient } from './feedClient.ts'
+import type { FeedServer } from './feedServer.ts'
+import { asError } from './frames.ts'
+import { byPreference, transportOf } from './linkManager.ts'
+import { requestProtocol } from './protocols.ts'
 
 export interface LinkListInit {
   networkId: string

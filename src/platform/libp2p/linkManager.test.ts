@@ -13,8 +13,8 @@ import {
   PING_TIMEOUT_MS,
   TARGET_LINKS,
   UPKEEP_INTERVAL_MS
-} from './limits'
-import { LinkManager, transportOf } from './linkManager'
+} from './limits.ts'
+import { LinkManager, transportOf } from './linkManager.ts'
 import { peerIdOfPublicKey } from '#node/peerIds'
 
 beforeEach(() => void vi.useFakeTimers({ now: 1_700_000_000_000 }))

@@ -1,10 +1,10 @@
 import type { Connection, Libp2p } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import type { LinkTransport } from '#node/ports'
-import { compareTransports } from '../network/transports'
-import { Backoff } from './backoff'
-import { withoutHttpPath } from './workarounds/httpPath'
-import { asError } from './frames'
+import { compareTransports } from '../network/transports.ts'
+import { Backoff } from './backoff.ts'
+import { withoutHttpPath } from './workarounds/httpPath.ts'
+import { asError } from './frames.ts'
 import {
   DIAL_JITTER_MS,
   DIAL_TIMEOUT_MS,
@@ -20,8 +20,8 @@ import {
   PING_TIMEOUT_MS,
   RELAYED_LINGER_MS,
   TARGET_LINKS
-} from './limits'
-import { isAlive } from './livenessMonitor'
+} from './limits.ts'
+import { isAlive } from './livenessMonitor.ts'
 
 /**
  * Classifies a connection by transport. An address with both `webrtc` and `p2p-circuit` is a direct

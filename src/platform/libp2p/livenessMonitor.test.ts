@@ -6,8 +6,8 @@ import {
   PING_TIMEOUT_MS,
   ACTIVE_PEER_PING_INTERVAL_MS,
   UPKEEP_INTERVAL_MS
-} from './limits'
-import { isAlive, LivenessMonitor } from './livenessMonitor'
+} from './limits.ts'
+import { isAlive, LivenessMonitor } from './livenessMonitor.ts'
 
 describe('LivenessMonitor', () => {
   let pings: number

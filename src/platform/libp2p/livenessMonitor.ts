@@ -1,7 +1,7 @@
 import type { Connection, Libp2p } from '@libp2p/interface'
-import { asError, closeStream } from './frames'
-import { FIRST_PING_DELAY_MS, PING_INTERVAL_MS, PING_TIMEOUT_MS, ACTIVE_PEER_PING_INTERVAL_MS } from './limits'
-import { roundTripsMs } from './roundTrip'
+import { asError, closeStream } from './frames.ts'
+import { FIRST_PING_DELAY_MS, PING_INTERVAL_MS, PING_TIMEOUT_MS, ACTIVE_PEER_PING_INTERVAL_MS } from './limits.ts'
+import { roundTripsMs } from './roundTrip.ts'
 
 /** libp2p's ping protocol, which every node serves. */
 const PING_PROTOCOL = '/ipfs/ping/1.0.0'

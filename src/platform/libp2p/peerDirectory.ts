@@ -9,9 +9,9 @@
  */
 import type { Connection, Libp2p, Stream } from '@libp2p/interface'
 import { publicKeyOfPeerId } from '#node/peerIds'
-import { asError, readFrames, writeFrame } from './frames'
-import { MAX_RELAY_ADDRESSES, MAX_RELAYS, MAX_TABS_PER_RELAY } from './limits'
-import { directoryProtocol } from './protocols'
+import { asError, readFrames, writeFrame } from './frames.ts'
+import { MAX_RELAY_ADDRESSES, MAX_RELAYS, MAX_TABS_PER_RELAY } from './limits.ts'
+import { directoryProtocol } from './protocols.ts'
 
 /** The only frame kind. */
 const DIRECTORY_FRAME = 0

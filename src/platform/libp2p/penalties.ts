@@ -1,5 +1,5 @@
-import { PENALTY_SCORE } from './gossip'
-import { MAX_PENALISED_PEERS, PENALTY_HALF_LIFE_MS } from './limits'
+import { PENALTY_SCORE } from './gossip.ts'
+import { MAX_PENALISED_PEERS, PENALTY_HALF_LIFE_MS } from './limits.ts'
 
 /** Tracks the penalties that the node has given its peers. Penalties decay exponentially. */
 export class Penalties {

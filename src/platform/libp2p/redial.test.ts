@@ -6,9 +6,9 @@ import type { AddressInfo, Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import type { NetworkHandlers } from '#node/ports'
-import { createRelayNetwork } from '../server/relayNode'
-import { FeedClient } from './feedClient'
-import { createTabNetwork } from './tabNode'
+import { createRelayNetwork } from '../server/relayNode.ts'
+import { FeedClient } from './feedClient.ts'
+import { createTabNetwork } from './tabNode.ts'
 
 const eventually = { timeout: 30_000, interval: 20 }
 const newKey = () => crypto.getRandomValues(new Uint8Array(32))

@@ -1,8 +1,8 @@
 import type { Connection, Libp2p } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { MAX_RELAY_DIAL_TIMEOUT_MS, RELAY_DIAL_TIMEOUT_MS } from './limits'
-import { RelayDialler } from './relayDialler'
+import { MAX_RELAY_DIAL_TIMEOUT_MS, RELAY_DIAL_TIMEOUT_MS } from './limits.ts'
+import { RelayDialler } from './relayDialler.ts'
 
 const ADDRESS = multiaddr('/ip4/192.168.0.7/tcp/8080/ws')
 const NEVER = 3_600_000

@@ -1,6 +1,6 @@
 import type { Connection, Libp2p } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
-import { MAX_RELAY_DIAL_TIMEOUT_MS, RELAY_DIAL_TIMEOUT_MS } from './limits'
+import { MAX_RELAY_DIAL_TIMEOUT_MS, RELAY_DIAL_TIMEOUT_MS } from './limits.ts'
 
 /** libp2p reports this step when the socket is open and the handshake begins. */
 const SOCKET_OPENED = 'upgrader:encrypt-outbound-connection'

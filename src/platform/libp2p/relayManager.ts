@@ -2,10 +2,10 @@ import type { Connection, Libp2p, PeerId } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { multiaddr } from '@multiformats/multiaddr'
 import type { NetworkInfo } from '#node/ports'
-import { Backoff } from './backoff'
-import type { FeedClient } from './feedClient'
-import type { ServerStatus } from './feedFrames'
-import { asError } from './frames'
+import { Backoff } from './backoff.ts'
+import type { FeedClient } from './feedClient.ts'
+import type { ServerStatus } from './feedFrames.ts'
+import { asError } from './frames.ts'
 import {
   FULL_SERVER_RETRY_MS,
   LIVENESS_TIMEOUT_MS,
@@ -16,14 +16,14 @@ import {
   MAX_TABS_PER_RELAY,
   MIN_RELAY_BACKOFF_MS,
   REDIAL_SPREAD_MS_PER_FOLLOWER
-} from './limits'
-import { transportOf } from './linkManager'
-import { isAlive } from './livenessMonitor'
-import type { Directory } from './peerDirectory'
-import { emptyDirectory, followDirectory, parseRelayLines } from './peerDirectory'
-import { RelayDialler } from './relayDialler'
-import { roundTripsMs } from './roundTrip'
-import { isKnownToBeAway } from './serverProbe'
+} from './limits.ts'
+import { transportOf } from './linkManager.ts'
+import { isAlive } from './livenessMonitor.ts'
+import type { Directory } from './peerDirectory.ts'
+import { emptyDirectory, followDirectory, parseRelayLines } from './peerDirectory.ts'
+import { RelayDialler } from './relayDialler.ts'
+import { roundTripsMs } from './roundTrip.ts'
+import { isKnownToBeAway } from './serverProbe.ts'
 
 /**
  * Makes a circuit relay reservation, so that other peers can reach this node through the relay. The

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { RELAY_SILENCE_MS } from './limits'
-import { RelayWatch } from './relayWatch'
+import { RELAY_SILENCE_MS } from './limits.ts'
+import { RelayWatch } from './relayWatch.ts'
 
 describe('RelayWatch', () => {
   let watch: RelayWatch

@@ -1,4 +1,4 @@
-import { RELAY_SILENCE_MS } from './limits'
+import { RELAY_SILENCE_MS } from './limits.ts'
 
 /** The longest wait, which stays below the five seconds for which gossipsub holds a message. */
 const MAX_SILENCE_MS = 4 * RELAY_SILENCE_MS

@@ -1,5 +1,5 @@
-import { afterThisTask } from './afterThisTask'
-import { MAX_FOLLOWER_REQUESTS, MAX_QUEUED_FOLLOWER_REQUESTS } from './limits'
+import { afterThisTask } from './afterThisTask.ts'
+import { MAX_FOLLOWER_REQUESTS, MAX_QUEUED_FOLLOWER_REQUESTS } from './limits.ts'
 
 /**
  * Lets a server answer a few of its followers' requests at a time, in the order of their arrival.

@@ -1,7 +1,7 @@
 import type { Connection, Libp2p, Stream } from '@libp2p/interface'
 import { RequestError } from '#node/ports'
-import { asError, closeStream, FrameTooLargeError, readFrames, writeFrame } from './frames'
-import type { Frame } from './frames'
+import { asError, closeStream, FrameTooLargeError, readFrames, writeFrame } from './frames.ts'
+import type { Frame } from './frames.ts'
 import {
   INBOUND_REQUEST_TIMEOUT_MS,
   MAX_INBOUND_REQUESTS,
@@ -9,10 +9,10 @@ import {
   MAX_OUTBOUND_REQUESTS_PER_CONNECTION,
   MAX_REQUEST_BYTES,
   MAX_RESPONSE_BYTES
-} from './limits'
-import { requestProtocol } from './protocols'
-import { RequestQueue } from './requestQueue'
-import { roundTripsMs } from './roundTrip'
+} from './limits.ts'
+import { requestProtocol } from './protocols.ts'
+import { RequestQueue } from './requestQueue.ts'
+import { roundTripsMs } from './roundTrip.ts'
 
 /**
  * The frame kinds. Rejections have their own kinds, so that the requester need not guess the reason

@@ -1,6 +1,6 @@
 /** Estimates how slow a connection is, so that a timeout can allow for the round trips that it covers. */
 import type { Connection, Libp2p } from '@libp2p/interface'
-import { MAX_ROUND_TRIP_MS } from './limits'
+import { MAX_ROUND_TRIP_MS } from './limits.ts'
 
 /** The least number of round trips in which two nodes agree on encryption and exchange keys. */
 const HANDSHAKE_ROUND_TRIPS = 2

@@ -1,6 +1,6 @@
 import { multiaddr } from '@multiformats/multiaddr'
 import { afterEach, expect, it, vi } from 'vitest'
-import { isKnownToBeAway } from './serverProbe'
+import { isKnownToBeAway } from './serverProbe.ts'
 
 const RELAY = multiaddr('/ip4/192.168.0.7/tcp/8080/ws')
 const ORIGIN = 'http://192.168.0.7:8080'

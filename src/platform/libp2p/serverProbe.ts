@@ -2,7 +2,7 @@
 import { multiaddr } from '@multiformats/multiaddr'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import type { ServerAnswer, ServerProbe } from '#node/ports'
-import { MAX_RELAYS, ROOM_PROBE_TIMEOUT_MS, SERVER_PROBE_TIMEOUT_MS } from './limits'
+import { MAX_RELAYS, ROOM_PROBE_TIMEOUT_MS, SERVER_PROBE_TIMEOUT_MS } from './limits.ts'
 
 /** Of several servers' answers, the first in this order counts. */
 const ANSWER_PRIORITY: readonly ServerAnswer[] = ['same-room', 'other-room', 'silent', 'unreachable']

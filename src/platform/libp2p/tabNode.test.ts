@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
 import type { NetworkHandlers } from '#node/ports'
-import { createRelayNetwork } from '../server/relayNode'
-import { createTabNetwork } from './tabNode'
+import { createRelayNetwork } from '../server/relayNode.ts'
+import { createTabNetwork } from './tabNode.ts'
 
 const networkId = 'relays'
 const newKey = (): Uint8Array => crypto.getRandomValues(new Uint8Array(32))

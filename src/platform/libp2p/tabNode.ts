@@ -1,13 +1,13 @@
 import { webSockets } from '@libp2p/websockets'
-import { createNode } from './createNode'
-import type { NodeInit } from './createNode'
-import { withHttpPaths } from './workarounds/httpPath'
-import { createRelayClient } from './workarounds/relayClient'
-import { withCustomSocket } from './workarounds/customSocket'
-import type { OpenSocket } from './workarounds/customSocket'
-import { Libp2pNetwork } from './libp2pNetwork'
-import type { Libp2pNetworkInit } from './libp2pNetwork'
-import { DIAL_TIMEOUT_MS, MAX_CONCURRENT_DIALS, MAX_LINKS, MAX_RELAYS, MAX_TAB_CONNECTIONS } from './limits'
+import { createNode } from './createNode.ts'
+import type { NodeInit } from './createNode.ts'
+import { withHttpPaths } from './workarounds/httpPath.ts'
+import { createRelayClient } from './workarounds/relayClient.ts'
+import { withCustomSocket } from './workarounds/customSocket.ts'
+import type { OpenSocket } from './workarounds/customSocket.ts'
+import { Libp2pNetwork } from './libp2pNetwork.ts'
+import type { Libp2pNetworkInit } from './libp2pNetwork.ts'
+import { DIAL_TIMEOUT_MS, MAX_CONCURRENT_DIALS, MAX_LINKS, MAX_RELAYS, MAX_TAB_CONNECTIONS } from './limits.ts'
 
 export interface TabNodeInit {
   /** The 32-byte Ed25519 secret key. */

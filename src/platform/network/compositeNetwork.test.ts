@@ -2,12 +2,12 @@ import { describe, expect, it, vi } from 'vitest'
 import { generateKeyPairFromSeed } from '@libp2p/crypto/keys'
 import type { Delivery, LinkTransport, Network, NetworkHandlers, Verdict } from '#node/ports'
 import { RequestError } from '#node/ports'
-import { TabNetwork } from '../browser/tabNetwork'
-import { networkContract } from '../contract/networkContract'
-import { createRelayNetwork } from '../server/relayNode'
+import { TabNetwork } from '../browser/tabNetwork.ts'
+import { networkContract } from '../contract/networkContract.ts'
+import { createRelayNetwork } from '../server/relayNode.ts'
 import { peerIdOfPublicKey } from '#node/peerIds'
-import { createTabNetwork } from '../libp2p/tabNode'
-import { CompositeNetwork } from './compositeNetwork'
+import { createTabNetwork } from '../libp2p/tabNode.ts'
+import { CompositeNetwork } from './compositeNetwork.ts'
 
 let rooms = 0
 let relays: Network[] = []

@@ -12,7 +12,7 @@ import type {
   Verdict
 } from '#node/ports'
 import { RequestError } from '#node/ports'
-import { compareTransports } from './transports'
+import { compareTransports } from './transports.ts'
 
 /**
  * Number of messages remembered to detect duplicates from another adapter. At 50 messages per

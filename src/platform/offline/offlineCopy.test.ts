@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { FILES_PER_CLASS_CHECK, NETWORK_TIMEOUT_MS, OfflineCopy } from './offlineCopy'
+import { FILES_PER_CLASS_CHECK, NETWORK_TIMEOUT_MS, OfflineCopy } from './offlineCopy.ts'
 
 const SCOPE = 'https://school.example/lab/'
 

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { sampleOf } from '#scripts/test/tier.mjs'
-import { loopLineOf } from './loopLine'
-import { openSandbox } from './quickjs'
+import { loopLineOf } from './loopLine.ts'
+import { openSandbox } from './quickjs.ts'
 
 const LOOPS = [
   'while (true) {}',

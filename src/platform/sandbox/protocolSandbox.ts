@@ -6,9 +6,9 @@ import type { QuickJSHandle } from 'quickjs-emscripten-core'
 import { SCRIPT_MEMORY_BYTES } from '#agent/script/view'
 import { moduleFunctionOf, type LoadError } from '#workbench/module'
 import { inChecks, lineIn, type Interpreter } from '#workbench/protocol'
-import { LOCKDOWN } from './lockdown'
-import { loopLineOf } from './loopLine'
-import { FUEL, INTRINSICS, openQuickJs, STACK_BYTES } from './quickjs'
+import { LOCKDOWN } from './lockdown.ts'
+import { loopLineOf } from './loopLine.ts'
+import { FUEL, INTRINSICS, openQuickJs, STACK_BYTES } from './quickjs.ts'
 
 /** One unit of fuel takes about as long as this many usual steps. */
 const STEPS_PER_FUEL = 6

@@ -6,11 +6,11 @@ import type { ScriptRun, ScriptView } from '#agent/script/view'
 import { EXAMPLES } from '#agent/config/presets'
 import { validateDecision } from '#agent/script/decision'
 import { personalityOf } from '#core/opinions/personalities'
-import { systemClock } from '../systemClock'
-import { FUEL, openSandbox } from './quickjs'
-import { ScriptHost } from './scriptHost'
-import type { SandboxWorker } from './scriptHost'
-import { HOSTILE_SCRIPTS } from './testing/hostile'
+import { systemClock } from '../systemClock.ts'
+import { FUEL, openSandbox } from './quickjs.ts'
+import { ScriptHost } from './scriptHost.ts'
+import type { SandboxWorker } from './scriptHost.ts'
+import { HOSTILE_SCRIPTS } from './testing/hostile.ts'
 
 /**
  * The time limit of a script in these tests. It is longer than the limit in a tab, so that a

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { systemClock } from '../systemClock'
-import { ScriptHost } from './scriptHost'
+import { systemClock } from '../systemClock.ts'
+import { ScriptHost } from './scriptHost.ts'
 
 const DECISION = { result: { ok: true, json: '{}' }, fuelMilli: 1, memoryBytes: 1 }
 

@@ -6,9 +6,9 @@
 import type { ScriptFailure, ScriptRun, ScriptView } from '#agent/script/view'
 import type { Clock } from '#node/clock'
 import type { ScriptRunner } from '#node/ports'
-import { packView } from './packedView'
-import type { SandboxRun } from './quickjs'
-import type { SandboxJob, SandboxMessage } from './serve'
+import { packView } from './packedView.ts'
+import type { SandboxRun } from './quickjs.ts'
+import type { SandboxJob, SandboxMessage } from './serve.ts'
 
 /**
  * Time limit of one script call on a fast device. On a laptop, a plain loop uses up a script's

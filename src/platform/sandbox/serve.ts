@@ -1,11 +1,11 @@
 /**
  * The worker's side of the sandbox: opens and warms up the interpreter, then runs jobs in order.
  */
-import { systemClock } from '../systemClock'
-import type { PackedView } from './packedView'
-import { openSandbox } from './quickjs'
-import type { SandboxRun } from './quickjs'
-import { warmUp } from './warmUp'
+import { systemClock } from '../systemClock.ts'
+import type { PackedView } from './packedView.ts'
+import { openSandbox } from './quickjs.ts'
+import type { SandboxRun } from './quickjs.ts'
+import { warmUp } from './warmUp.ts'
 
 export interface SandboxJob {
   id: number

@@ -1,8 +1,8 @@
 /** The worker's side of the workbench: runs searches and records runs, one job at a time. */
 import type { ProtocolError, WorkbenchJob, WorkbenchNote } from '#shared/workbench/workbench'
 import { check, traceRun } from '#workbench/check'
-import { systemClock } from '../systemClock'
-import { openProtocolSandbox } from './protocolSandbox'
+import { systemClock } from '../systemClock.ts'
+import { openProtocolSandbox } from './protocolSandbox.ts'
 
 /** The least time between two progress notes, often enough for a smooth progress bar. */
 const PROGRESS_EVERY_MS = 100

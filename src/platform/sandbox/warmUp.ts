@@ -3,7 +3,7 @@
  * ones, most of all in WebKit. The warm-up pays that cost before any script is timed.
  */
 import type { ScriptView } from '#agent/script/view'
-import type { Sandbox } from './quickjs'
+import type { Sandbox } from './quickjs.ts'
 
 /** Uses the syntax and the built-ins that agent scripts commonly use. */
 const SOURCE = `function decide({ head }) {

@@ -1,6 +1,6 @@
 /** Appends to an open file, such as a log. While the disk is full or a terminal is held, it keeps the text in memory. */
 import { writeSync } from 'node:fs'
-import { isNoSpace } from './diskSpace'
+import { isNoSpace } from './diskSpace.ts'
 
 /** The pause before a refused write is repeated. */
 const RETRY_INTERVAL_MS = 1000

@@ -1,8 +1,8 @@
 /** Writes whole files so that a failure, such as a full disk, leaves the previous contents and nothing else. */
 import { access, chmod, constants, lstat, open, realpath, stat, unlink, writeFile } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
-import { isNoSpace } from './diskSpace'
-import { isLockError, renameWithRetry, retryWhileLocked } from './lockedFiles'
+import { isNoSpace } from './diskSpace.ts'
+import { isLockError, renameWithRetry, retryWhileLocked } from './lockedFiles.ts'
 
 type Contents = string | Uint8Array
 type StreamedContents = Contents | AsyncIterable<Uint8Array>

@@ -1,8 +1,8 @@
 import { statfsSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { afterEach, expect, it, vi } from 'vitest'
-import { freeBytes } from './diskSpace'
-import { openPlotFolder } from './plotFolder'
+import { freeBytes } from './diskSpace.ts'
+import { openPlotFolder } from './plotFolder.ts'
 
 vi.mock('node:fs', { spy: true })
 afterEach(() => vi.restoreAllMocks())

@@ -3,7 +3,7 @@ import { closeSync, mkdtempSync, openSync, rmSync, truncateSync, writeFileSync, 
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { readLines } from './fileLines'
+import { readLines } from './fileLines.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'quorumble-lines-'))
 const file = join(folder, 'lines')

@@ -6,9 +6,9 @@ import { ClassicLevel } from 'classic-level'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { EMPTY_BATCH } from '#node/ports'
 import { contentsOfFolder, FILE_FAULTS } from '#scripts/test/fixtures/fileFaults'
-import { refuseDamagedDatabase } from './levelDamage'
-import { isSoundTable } from './levelFormat'
-import { openLevelStore } from './levelStore'
+import { refuseDamagedDatabase } from './levelDamage.ts'
+import { isSoundTable } from './levelFormat.ts'
+import { openLevelStore } from './levelStore.ts'
 
 function scratchFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-damage-'))

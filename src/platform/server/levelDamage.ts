@@ -5,11 +5,11 @@
 import { open, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { StoreError } from '#node/ports'
-import { writeAtomically } from './atomicFile'
-import { inUseError } from './levelDatabase'
-import { isSoundTable, readLog, readManifest } from './levelFormat'
-import type { Table } from './levelFormat'
-import { retryWhileLocked } from './lockedFiles'
+import { writeAtomically } from './atomicFile.ts'
+import { inUseError } from './levelDatabase.ts'
+import { isSoundTable, readLog, readManifest } from './levelFormat.ts'
+import type { Table } from './levelFormat.ts'
+import { retryWhileLocked } from './lockedFiles.ts'
 
 /**
  * Records how long the manifest and the logs have been. They only grow, so this tells a file that was cut short from

@@ -6,8 +6,8 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { ClassicLevel } from 'classic-level'
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest'
-import { isDatabaseInUse, lockFolder } from './levelDatabase'
-import { openLevelStore } from './levelStore'
+import { isDatabaseInUse, lockFolder } from './levelDatabase.ts'
+import { openLevelStore } from './levelStore.ts'
 
 vi.mock('node:fs', { spy: true })
 
@@ -77,7 +77,7 @@ it('loads without the native module, and then tells a user of Windows on ARM to 
   vi.doMock('classic-level', () => {
     throw new Error('No native build was found')
   })
-  const fresh = await import('./levelStore')
+  const fresh = await import('./levelStore.ts')
   const spies = [
     vi.spyOn(process, 'platform', 'get').mockReturnValue('win32'),
     vi.spyOn(process, 'arch', 'get').mockReturnValue('arm64')

@@ -4,7 +4,7 @@ import { mkdir, realpath } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import type { ClassicLevel, OpenOptions } from 'classic-level'
 import { StoreError } from '#node/ports'
-import { createPrivateFolder } from './gitIgnore'
+import { createPrivateFolder } from './gitIgnore.ts'
 
 export type Level = ClassicLevel<string, Uint8Array>
 /** Releases a lock. It never rejects. */

@@ -1,7 +1,7 @@
 /** Turns the errors of LevelDB and of the file system into errors that name the cause. */
 import { StoreError } from '#node/ports'
-import { freeBytes, isNoSpace } from './diskSpace'
-import { inUseError, isLocked } from './levelDatabase'
+import { freeBytes, isNoSpace } from './diskSpace.ts'
+import { inUseError, isLocked } from './levelDatabase.ts'
 
 /**
  * A write that fails with less free space than this is taken for a full disk. LevelDB writes this

@@ -2,7 +2,7 @@
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { StoreUsage } from '#node/ports'
-import { freeBytes } from './diskSpace'
+import { freeBytes } from './diskSpace.ts'
 
 /** The space that opening a database needs beside a copy of its logs: a new manifest, and the next few writes. */
 const OPENING_MARGIN_BYTES = 1024 * 1024

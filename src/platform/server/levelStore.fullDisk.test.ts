@@ -6,8 +6,8 @@ import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { EMPTY_BATCH } from '#node/ports'
 import { createSmallDisk, hasSmallDisks } from '#scripts/test/fixtures/smallDisk'
-import { openLevelStore } from './levelStore'
-import { watermarksInFolder } from './watermarkFiles'
+import { openLevelStore } from './levelStore.ts'
+import { watermarksInFolder } from './watermarkFiles.ts'
 
 const hashAt = (height: number) => height.toString(16).padStart(64, '0')
 /** Random bytes cannot be compressed, so LevelDB's tables are as large as its logs. */

@@ -6,8 +6,8 @@ import { createInterface } from 'node:readline'
 import { ClassicLevel } from 'classic-level'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { EMPTY_BATCH } from '#node/ports'
-import { storeContract } from '../contract/storeContract'
-import { openLevelStore } from './levelStore'
+import { storeContract } from '../contract/storeContract.ts'
+import { openLevelStore } from './levelStore.ts'
 
 let root = ''
 beforeAll(async () => {

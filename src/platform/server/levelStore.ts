@@ -19,14 +19,14 @@ import { runStep, BackendStore, NO_OWNER_RECORD } from '#node/storage/store/back
 import type { OpenWatermark } from '#node/storage/store/watermarkStore'
 import { Transaction } from '#node/storage/store/transaction'
 import type { Changes, StorageBackend, StoreQuery, Removal, Step } from '#node/storage/store/transaction'
-import { Mutex } from '../mutex'
-import { newWriterId } from '../writerId'
-import { ignoreFolderInGit } from './gitIgnore'
-import { forgetLengths, isUnused, recordLengths, refuseDamagedDatabase } from './levelDamage'
-import { destroyDatabase, openDatabase } from './levelDatabase'
-import type { Level } from './levelDatabase'
-import { diskFullError, toStoreError } from './levelErrors'
-import { diskUsage, hasSpaceToOpen } from './levelFiles'
+import { Mutex } from '../mutex.ts'
+import { newWriterId } from '../writerId.ts'
+import { ignoreFolderInGit } from './gitIgnore.ts'
+import { forgetLengths, isUnused, recordLengths, refuseDamagedDatabase } from './levelDamage.ts'
+import { destroyDatabase, openDatabase } from './levelDatabase.ts'
+import type { Level } from './levelDatabase.ts'
+import { diskFullError, toStoreError } from './levelErrors.ts'
+import { diskUsage, hasSpaceToOpen } from './levelFiles.ts'
 import {
   decodeBlock,
   decodeMeta,
@@ -40,8 +40,8 @@ import {
   toPlainBytes,
   decodeSubjects,
   prefixRange
-} from './levelRows'
-import { removeWithRetry, renameWithRetry } from './lockedFiles'
+} from './levelRows.ts'
+import { removeWithRetry, renameWithRetry } from './lockedFiles.ts'
 
 /** Increment this when the meaning of a key changes, and make `migrate` convert the older data. */
 const FORMAT_VERSION = 2

@@ -1,6 +1,6 @@
 import { renameSync } from 'node:fs'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { renameWithRetrySync, retryWhileLocked } from './lockedFiles'
+import { renameWithRetrySync, retryWhileLocked } from './lockedFiles.ts'
 
 vi.mock('node:fs', () => ({ renameSync: vi.fn() }))
 

@@ -1,5 +1,5 @@
 import { WebSocket } from 'ws'
-import type { OpenSocket } from '../libp2p/workarounds/customSocket'
+import type { OpenSocket } from '../libp2p/workarounds/customSocket.ts'
 
 /** How long a closing socket waits for the server's answer. It keeps the process alive meanwhile. */
 const CLOSE_TIMEOUT_MS = 1000

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { printError, printLine } from './output'
+import { printError, printLine } from './output.ts'
 
 it.each([
   ['Block #3 is final.', 'Block #3 is final.'],

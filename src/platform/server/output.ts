@@ -3,8 +3,8 @@
  * line of its own, send commands to the terminal or reorder the line.
  */
 /* oxlint-disable no-console -- This file is the commands’ output. */
-import { isNoSpace } from './diskSpace'
-import { detectPartialOutput } from './redirectedOutput'
+import { isNoSpace } from './diskSpace.ts'
+import { detectPartialOutput } from './redirectedOutput.ts'
 
 export const OUTPUT_DISK_FULL =
   'The output is incomplete, because the disk that holds its file is full. Free some space, and run the command again.'

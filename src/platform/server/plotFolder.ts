@@ -3,9 +3,9 @@ import { constants, mkdir, open, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { PlotError } from '#node/plots/plotStorage'
 import type { PlotFileHandle, PlotFolder } from '#node/plots/plotStorage'
-import { freeBytes, isNoSpace } from './diskSpace'
-import { removeWithRetry, retryWhileLocked } from './lockedFiles'
-import { isSystemFile } from './systemFiles'
+import { freeBytes, isNoSpace } from './diskSpace.ts'
+import { removeWithRetry, retryWhileLocked } from './lockedFiles.ts'
+import { isSystemFile } from './systemFiles.ts'
 
 function toPlotError(error: unknown, path: string): PlotError {
   if (isNoSpace(error))

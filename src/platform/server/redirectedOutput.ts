@@ -3,8 +3,8 @@
  * write for a whole one, and loses whatever a full disk refuses. That for a terminal blocks the process after Ctrl-S.
  */
 import { fstatSync, writeFileSync } from 'node:fs'
-import { AppendingFile } from './appendingFile'
-import { isNoSpace } from './diskSpace'
+import { AppendingFile } from './appendingFile.ts'
+import { isNoSpace } from './diskSpace.ts'
 
 /** The output that a service keeps in memory while it cannot be written. It is some 10,000 lines. */
 const MAX_WAITING_OUTPUT_BYTES = 1024 * 1024

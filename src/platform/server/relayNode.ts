@@ -3,23 +3,23 @@ import { circuitRelayServer } from '@libp2p/circuit-relay-v2'
 import type { CircuitRelayService } from '@libp2p/circuit-relay-v2'
 import type { Connection, Libp2p, PeerId } from '@libp2p/interface'
 import type { Network } from '#node/ports'
-import { createNode } from '../libp2p/createNode'
-import type { IceServer } from '../libp2p/iceServerExchange'
-import { withHttpPaths } from '../libp2p/workarounds/httpPath'
-import { Libp2pNetwork } from '../libp2p/libp2pNetwork'
-import { transportOf } from '../libp2p/linkManager'
+import { createNode } from '../libp2p/createNode.ts'
+import type { IceServer } from '../libp2p/iceServerExchange.ts'
+import { withHttpPaths } from '../libp2p/workarounds/httpPath.ts'
+import { Libp2pNetwork } from '../libp2p/libp2pNetwork.ts'
+import { transportOf } from '../libp2p/linkManager.ts'
 import {
   MAX_PENDING_HANDSHAKES,
   MAX_RELAY_CONNECTIONS,
   MAX_RELAYED_STREAMS,
   MAX_TABS_PER_RELAY,
   RESERVATION_TTL_MS
-} from '../libp2p/limits'
-import { createRelayClient } from '../libp2p/workarounds/relayClient'
-import { findFreePort } from './freePort'
-import { isOwnAddress } from './ownAddress'
-import { SharedPort } from './sharedPort'
-import type { WebSocketUpgrade } from './sharedPort'
+} from '../libp2p/limits.ts'
+import { createRelayClient } from '../libp2p/workarounds/relayClient.ts'
+import { findFreePort } from './freePort.ts'
+import { isOwnAddress } from './ownAddress.ts'
+import { SharedPort } from './sharedPort.ts'
+import type { WebSocketUpgrade } from './sharedPort.ts'
 
 /**
  * The relay itself listens on loopback only. Outside connections come from the public HTTP server

@@ -1,6 +1,6 @@
 /** Keeps a small file up to date, even if its disk is full for a while. */
-import { describeWriteFailure } from './atomicFile'
-import { printError } from './output'
+import { describeWriteFailure } from './atomicFile.ts'
+import { printError } from './output.ts'
 
 /** The pause before a failed write is repeated. */
 const RETRY_INTERVAL_MS = 2000

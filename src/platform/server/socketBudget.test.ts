@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { socketBudget } from './socketBudget'
+import { socketBudget } from './socketBudget.ts'
 
 const limits = (files: number) =>
   `Max processes             63446                63446                processes\nMax open files            ${files}                 524288               files\n`

@@ -2,7 +2,7 @@ import { chmodSync, copyFileSync, mkdtempSync, readFileSync, renameSync, rmSync,
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { readStamped, writeStamped } from './stampedFile'
+import { readStamped, writeStamped } from './stampedFile.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'quorumble-stamped-'))
 const path = (name: string): string => join(folder, name)

@@ -6,8 +6,8 @@
 import type { BigIntStats } from 'node:fs'
 import { open, readFile, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { PRIVATE_MODE, syncFolder } from './atomicFile'
-import { removeWithRetry, renameWithRetry, retryWhileLocked } from './lockedFiles'
+import { PRIVATE_MODE, syncFolder } from './atomicFile.ts'
+import { removeWithRetry, renameWithRetry, retryWhileLocked } from './lockedFiles.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 

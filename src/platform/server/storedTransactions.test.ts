@@ -10,7 +10,7 @@ import { StoredTransactions } from '#node/runtime/lookups/storedTransactions'
 import { subjectsInBytes } from '#node/storage/blockSubjects'
 import { storedBlock } from '#node/storage/storedBlock'
 import { idOf } from '#node/transactions/journal'
-import { openLevelStore } from './levelStore'
+import { openLevelStore } from './levelStore.ts'
 
 const UNKNOWN = '0'.repeat(64)
 const room = new Room(4)

@@ -3,7 +3,7 @@ import type * as Files from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
-import { watermarksInFolder } from './watermarkFiles'
+import { watermarksInFolder } from './watermarkFiles.ts'
 
 /** The handles opened so far, and the error code with which syncing a folder fails. */
 const fsMock = vi.hoisted(() => ({ opened: [] as Files.FileHandle[], code: '' }))

@@ -10,9 +10,9 @@ import { StoreError } from '#node/ports'
 import type { Identity } from '#node/ports'
 import { WatermarkStore } from '#node/storage/store/watermarkStore'
 import type { WatermarkFile, OpenWatermark } from '#node/storage/store/watermarkStore'
-import { isNoSpace } from './diskSpace'
-import { diskFullError } from './levelErrors'
-import { retryWhileLocked } from './lockedFiles'
+import { isNoSpace } from './diskSpace.ts'
+import { diskFullError } from './levelErrors.ts'
+import { retryWhileLocked } from './lockedFiles.ts'
 
 /** A watermark file holds two records in two disk sectors. Any further bytes are ignored. */
 const FILE_BYTES = 1024

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { checkSelfContained, decodeAppFile } from './appFile'
+import { checkSelfContained, decodeAppFile } from './appFile.ts'
 
 const HTML = '<title>Café</title>\n<SCRIPT type="module"></SCRIPT>'
 

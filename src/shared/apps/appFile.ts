@@ -1,8 +1,8 @@
 /** Checks an application's file, for the page and the server alike. */
-import type { ApiFailure, ApiResult } from '../apiResult'
-import { MAX_APP_BYTES } from './apps'
-import type { AppFile } from './apps'
-import { plainTextOf } from '../text/fileText'
+import type { ApiFailure, ApiResult } from '../apiResult.ts'
+import { MAX_APP_BYTES } from './apps.ts'
+import type { AppFile } from './apps.ts'
+import { plainTextOf } from '../text/fileText.ts'
 
 const SCRIPT = /<script(?=[\s>])([^>]*)>?([^]*?)(?:<\/script|$)/gi
 

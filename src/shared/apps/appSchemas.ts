@@ -1,6 +1,6 @@
 /** The schemas of the requests, replies and stored records about applications. */
 import * as v from 'valibot'
-import { RequestId } from '../parse'
+import { RequestId } from '../parse.ts'
 
 /** File systems allow no longer name. */
 const MAX_FILE_NAME_LENGTH = 255

@@ -1,5 +1,5 @@
 /** Reads an application's title as a browser would, in one pass, because any student can offer a file. */
-import type { AppFile } from './apps'
+import type { AppFile } from './apps.ts'
 
 /** The most characters in a title, which must fit into the projector's heading. */
 const MAX_TITLE_LENGTH = 48

@@ -1,5 +1,5 @@
 /** The applications that run inside the room's page: their limits, and what the page and the server say of them. */
-import type { HalfAction } from '../classroom/halfActions'
+import type { HalfAction } from '../classroom/halfActions.ts'
 
 /** The most bytes in an application's file. Code shrinks to about a third on the way, so 100 phones fetch 35 MB at once. */
 export const MAX_APP_BYTES = 1024 * 1024

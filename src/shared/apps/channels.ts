@@ -1,5 +1,5 @@
 /** The messages of a channel, as the library and the API return them. */
-import type { Hex } from '../hex'
+import type { Hex } from '../hex.ts'
 
 export interface ChannelMessage {
   /** The message's number in its channel, from 0. */

@@ -1,7 +1,7 @@
 /** What the library's outbox and a node say to each other. */
-import type { TransactionIntent } from '../chain/intents'
-import type { Hex } from '../hex'
-import type { DroppedTransaction, FinalTransaction } from '../chain/lookups'
+import type { TransactionIntent } from '../chain/intents.ts'
+import type { Hex } from '../hex.ts'
+import type { DroppedTransaction, FinalTransaction } from '../chain/lookups.ts'
 
 /** A message for a channel. */
 export interface Post {

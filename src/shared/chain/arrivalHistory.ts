@@ -2,7 +2,7 @@
  * Types for the blocks and votes that a full node received in the last few minutes, which the user
  * can rewind and replay. Times are Unix ms by the node's own clock.
  */
-import type { Hex } from '../hex'
+import type { Hex } from '../hex.ts'
 
 export interface ReceivedVote {
   voter: Hex

@@ -1,5 +1,5 @@
 /** View types for the state changes that a block made, as sent to the page and the console. */
-import type { Hex } from '../hex'
+import type { Hex } from '../hex.ts'
 
 /**
  * Identifies the state record that a change belongs to.

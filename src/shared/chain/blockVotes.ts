@@ -1,5 +1,5 @@
 /** View types for who voted for a block, and for the check of its certificate. */
-import type { Hex } from '../hex'
+import type { Hex } from '../hex.ts'
 
 /** A member of a block's validator set, and the votes that this node has from it. */
 export interface ValidatorVotes {

@@ -2,9 +2,9 @@
  * Defines the requests (intents) with which a user or script asks a node to send a transaction. It
  * also holds the console's help text for these requests.
  */
-import type { AlliancePurpose, AllianceTermsView } from '../social/alliances'
-import type { MemeDraft, ReactionName } from '../social/memes'
-import type { Hex } from '../hex'
+import type { AlliancePurpose, AllianceTermsView } from '../social/alliances.ts'
+import type { MemeDraft, ReactionName } from '../social/memes.ts'
+import type { Hex } from '../hex.ts'
 
 /** The built-in personalities that an agent can choose. */
 export type PersonalityName =

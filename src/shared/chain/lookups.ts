@@ -1,9 +1,9 @@
 /** The results of looking up transactions, agents, disputes, payments and custom kinds. */
-import type { ConflictChoice, ConflictKind } from '../social/conflicts'
-import type { Hex } from '../hex'
-import type { PersonalityName } from './intents'
-import type { AgentView } from '../views/agents'
-import type { TransactionView } from '../views/chain'
+import type { ConflictChoice, ConflictKind } from '../social/conflicts.ts'
+import type { Hex } from '../hex.ts'
+import type { PersonalityName } from './intents.ts'
+import type { AgentView } from '../views/agents.ts'
+import type { TransactionView } from '../views/chain.ts'
 
 /**
  * A transaction that is in this node's mempool or in a block that is not final yet. The node that

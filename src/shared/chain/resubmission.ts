@@ -2,7 +2,7 @@
  * Types for sending an agent's transfers again after its node has discarded the chain that
  * contained them.
  */
-import type { Hex } from '../hex'
+import type { Hex } from '../hex.ts'
 
 /**
  * A summary of the discarded chain. The page keeps it while the node deletes that chain and rejoins

@@ -2,11 +2,11 @@
  * The contents of each kind of transaction, as plain data. Amounts are decimal strings in
  * thousandths of a unit. A field that an intent also has keeps the intent's name.
  */
-import type { AlliancePurpose, AllianceTermsView } from '../social/alliances'
-import type { ConflictChoice, ConflictKind } from '../social/conflicts'
-import type { Hex } from '../hex'
-import type { PersonalityName } from './intents'
-import type { MemeContentView, ReactionName } from '../social/memes'
+import type { AlliancePurpose, AllianceTermsView } from '../social/alliances.ts'
+import type { ConflictChoice, ConflictKind } from '../social/conflicts.ts'
+import type { Hex } from '../hex.ts'
+import type { PersonalityName } from './intents.ts'
+import type { MemeContentView, ReactionName } from '../social/memes.ts'
 
 interface DeclaredPersonality {
   personality: PersonalityName | 'custom'

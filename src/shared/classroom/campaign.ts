@@ -1,5 +1,5 @@
 /** What a class sees of its campaign, the experiment in which students compete for lent tickets (R22). */
-import type { Hex } from '../hex'
+import type { Hex } from '../hex.ts'
 
 /** A student or the server, who is a proposer now or has won a block of the campaign. */
 export interface Candidate {

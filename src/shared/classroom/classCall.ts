@@ -1,9 +1,9 @@
 /** Everything that a page can ask the host of a class. Each transport parses a request into a `ClassCall`, once. */
 import * as v from 'valibot'
 import type { Result } from '#core/result'
-import { Finite, Integer, parse, parseJson } from '../parse'
-import { MatchMessage } from './classMatch'
-import { SignedGreeting, StudentMessage, TeacherMessage } from './classRequests'
+import { Finite, Integer, parse, parseJson } from '../parse.ts'
+import { MatchMessage } from './classMatch.ts'
+import { SignedGreeting, StudentMessage, TeacherMessage } from './classRequests.ts'
 
 /** The most characters in a message. It is enough for a student's report of recent blocks, or for a few questions. */
 export const MAX_MESSAGE_LENGTH = 16 * 1024

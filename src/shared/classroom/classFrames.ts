@@ -2,7 +2,7 @@
  * Packs the history of a class. Few students change from one second to the next, so a packed frame
  * lists only those, and refers to the previous frame for the others.
  */
-import type { ClassFrame, ClassStudent } from './classroom'
+import type { ClassFrame, ClassStudent } from './classroom.ts'
 
 /** Bounds what a saved file can make the page allocate per frame. It is above the size of any class. */
 const MAX_UNPACKED_STUDENTS = 1024

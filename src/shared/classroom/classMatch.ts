@@ -3,7 +3,7 @@
  * plays the match. An entry plays under a name that anyone may see, so no script learns a typed name.
  */
 import * as v from 'valibot'
-import { Finite, Integer, RequestId } from '../parse'
+import { Finite, Integer, RequestId } from '../parse.ts'
 
 /** The most characters of a name, a file's path or a trial's error that the host keeps. */
 export const MAX_ENTRY_TEXT_LENGTH = 500

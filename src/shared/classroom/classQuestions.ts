@@ -1,9 +1,9 @@
 /** The schemas of a class's questions, which appear both in the host's replies and in its saved file. */
 import * as v from 'valibot'
-import { ExperimentNameSchema } from './classRequests'
-import type { AnsweredQuestion, OwnQuestion } from './classroom'
-import { Finite, Integer, objectOf } from '../parse'
-import { partsOf } from './questionParts'
+import { ExperimentNameSchema } from './classRequests.ts'
+import type { AnsweredQuestion, OwnQuestion } from './classroom.ts'
+import { Finite, Integer, objectOf } from '../parse.ts'
+import { partsOf } from './questionParts.ts'
 
 /** The most characters in a question to a class, apart from its code. The projector shows it as its heading. */
 export const MAX_QUESTION_LENGTH = 300

@@ -4,10 +4,10 @@
  */
 import * as v from 'valibot'
 import type { ExperimentName } from '#core/classroom/readiness'
-import { MAX_APP_ERROR_LENGTH, MAX_APP_PENDING_ACTIONS } from '../apps/apps'
-import { AppId } from '../apps/appSchemas'
-import { Finite, hexOf, Integer, oneOf, RequestId } from '../parse'
-import { ActionReport } from './halfActions'
+import { MAX_APP_ERROR_LENGTH, MAX_APP_PENDING_ACTIONS } from '../apps/apps.ts'
+import { AppId } from '../apps/appSchemas.ts'
+import { Finite, hexOf, Integer, oneOf, RequestId } from '../parse.ts'
+import { ActionReport } from './halfActions.ts'
 
 /** A public key or a hash. Upper-case digits must not make one key look like two. */
 const Id = v.pipe(hexOf(32), v.toLowerCase())

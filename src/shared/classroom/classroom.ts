@@ -5,17 +5,17 @@
  */
 import type { Headcount } from '#core/classroom/hall'
 import type { ExperimentName, Obstacle } from '#core/classroom/readiness'
-import type { AppErrors, ShownApp } from '../apps/apps'
-import type { Campaign } from './campaign'
-import type { ClassAddress } from './classAddress'
-import type { OwnQuestion } from './classRequests'
-import type { ClassArrival, ClassInvitation, GroupView, OwnLesson, TermResults } from './group'
-import type { Hex } from '../hex'
-import type { SimulationView } from './simulatedStudents'
+import type { AppErrors, ShownApp } from '../apps/apps.ts'
+import type { Campaign } from './campaign.ts'
+import type { ClassAddress } from './classAddress.ts'
+import type { OwnQuestion } from './classRequests.ts'
+import type { ClassArrival, ClassInvitation, GroupView, OwnLesson, TermResults } from './group.ts'
+import type { Hex } from '../hex.ts'
+import type { SimulationView } from './simulatedStudents.ts'
 
-export type { Campaign, Candidate, Favourite } from './campaign'
+export type { Campaign, Candidate, Favourite } from './campaign.ts'
 export type { ExperimentName } from '#core/classroom/readiness'
-export type { ClassCall, ClassReply } from './classCall'
+export type { ClassCall, ClassReply } from './classCall.ts'
 export type {
   NetworkCommand,
   OwnQuestion,
@@ -23,7 +23,7 @@ export type {
   StudentMessage,
   StudentReport,
   TeacherCommand
-} from './classRequests'
+} from './classRequests.ts'
 
 /**
  * How a network blocks the WebSocket to a server that answers plain requests: it refuses the

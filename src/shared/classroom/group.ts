@@ -1,5 +1,5 @@
 /** What a host tells of a class's group: the students who belong to its room, over all of their lessons. */
-import type { Hex } from '../hex'
+import type { Hex } from '../hex.ts'
 
 /** What admits a new device to the class. */
 export interface ClassInvitation {

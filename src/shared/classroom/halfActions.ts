@@ -4,8 +4,8 @@
  */
 import * as v from 'valibot'
 import type { MAX_CHANNEL_NAME_BYTES, MAX_POST_BYTES } from '#core/limits'
-import { AppId } from '../apps/appSchemas'
-import { Integer } from '../parse'
+import { AppId } from '../apps/appSchemas.ts'
+import { Integer } from '../parse.ts'
 
 /** The most actions that one student's page reports. A student who taps without a pause sends about this many in a split. */
 export const MAX_REPORTED_ACTIONS = 128

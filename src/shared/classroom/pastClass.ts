@@ -1,9 +1,9 @@
 /** The results of a lesson that is over. They are kept until the teacher deletes them. */
 import * as v from 'valibot'
-import { RESULT_QUESTION_FIELDS } from './classQuestions'
-import type { ClassResults, PastClassSummary } from './classroom'
-import type { LessonResults } from './group'
-import { Finite, Integer } from '../parse'
+import { RESULT_QUESTION_FIELDS } from './classQuestions.ts'
+import type { ClassResults, PastClassSummary } from './classroom.ts'
+import type { LessonResults } from './group.ts'
+import { Finite, Integer } from '../parse.ts'
 
 const PastQuestion = v.pipe(
   v.object({

@@ -1,5 +1,5 @@
-import { declareClass } from '../serverUrl'
-import type { ClassUpdate } from './classroom'
+import { declareClass } from '../serverUrl.ts'
+import type { ClassUpdate } from './classroom.ts'
 
 async function fetchFresh(path: string, base: string): Promise<Response> {
   const response = await fetch(new URL(path, base), { cache: 'no-cache' })

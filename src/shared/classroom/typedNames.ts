@@ -2,8 +2,8 @@
  * A board names students as the chain does, so anyone may read it. This puts the names that they have
  * typed on a copy, for a reader who may see them.
  */
-import type { Hex } from '../hex'
-import type { Campaign, ClassBoard, ClassStudent } from './classroom'
+import type { Hex } from '../hex.ts'
+import type { Campaign, ClassBoard, ClassStudent } from './classroom.ts'
 
 /** Returns the typed name of the student who holds or has held this key, if the reader may see it. */
 export type NameOf = (publicKey: Hex) => string | undefined

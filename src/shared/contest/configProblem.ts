@@ -1,6 +1,6 @@
 import type { AgentProgram } from '#agent/config/config'
 import { parseConfig } from '#agent/config/toml'
-import type { EntryProblem } from './contest'
+import type { EntryProblem } from './contest.ts'
 
 /** Returns the first error in an entrant's configuration, or null. */
 export function configProblemOf({ toml }: AgentProgram): EntryProblem | null {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { contestProgress, DEFAULT_CONTEST, MAX_AGENT_FILE_BYTES, replayCommand, runContest } from './contest'
-import type { Entrant, EntrantResults, RoomScore } from './contest'
-import { describeProblem, readEntrants } from './contestEntrants'
-import type { AgentFile } from './contestEntrants'
-import { contestTable, differenceOf, hasClearLead, rankEntrants } from './contestRanking'
-import { toCsv } from '../text/csv'
+import { contestProgress, DEFAULT_CONTEST, MAX_AGENT_FILE_BYTES, replayCommand, runContest } from './contest.ts'
+import type { Entrant, EntrantResults, RoomScore } from './contest.ts'
+import { describeProblem, readEntrants } from './contestEntrants.ts'
+import type { AgentFile } from './contestEntrants.ts'
+import { contestTable, differenceOf, hasClearLead, rankEntrants } from './contestRanking.ts'
+import { toCsv } from '../text/csv.ts'
 
 const entrant = (name: string): Entrant => ({ kind: 'file', name, program: { toml: '', script: name } })
 const score = (seed: number, blocksWon: number, influence = 250): RoomScore => ({

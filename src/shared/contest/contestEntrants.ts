@@ -1,7 +1,7 @@
 /** Turns the files of a workshop into the entrants of a contest. */
-import { MAX_AGENT_FILE_BYTES } from './contest'
-import type { Entrant, EntryProblem } from './contest'
-import { plainTextOf } from '../text/fileText'
+import { MAX_AGENT_FILE_BYTES } from './contest.ts'
+import type { Entrant, EntryProblem } from './contest.ts'
+import { plainTextOf } from '../text/fileText.ts'
 
 /**
  * Accepts a trailing `.txt`, because Notepad appends it and Windows hides it from the user. A learning platform may

@@ -1,7 +1,7 @@
 /** Ranks the entrants of a contest, and tells real differences between them from chance. */
-import type { EntrantResults, Entrant, EntryProblem, RoomScore } from './contest'
-import { compareText, describeProblem } from './contestEntrants'
-import type { CsvCell } from '../text/csv'
+import type { EntrantResults, Entrant, EntryProblem, RoomScore } from './contest.ts'
+import { compareText, describeProblem } from './contestEntrants.ts'
+import type { CsvCell } from '../text/csv.ts'
 
 /** With fewer seeds, the spread is too uncertain to call any difference clear. */
 export const MIN_SEEDS_FOR_MARGIN = 5

@@ -2,8 +2,8 @@
  * Types and limits for the lab, the screen on which the user can rewind a simulation run and inject
  * faults. The types cover the run, its faults and its trace.
  */
-import type { Hex } from '../hex'
-import type { FamilyRules, RoomRules } from '../views/room'
+import type { Hex } from '../hex.ts'
+import type { FamilyRules, RoomRules } from '../views/room.ts'
 
 /** The message kinds. A trace stores each kind as its index in this list. */
 export const LAB_MESSAGE_KINDS = ['block', 'vote', 'final', 'proof'] as const

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { LAB_RULES_VERSION, MAX_LAB_ACTIONS } from './lab'
-import type { LabAction, LabScript } from './lab'
-import { isCutShort, parseLabLink, MAX_LINK_LENGTH, formatLabLink } from './labLink'
+import { LAB_RULES_VERSION, MAX_LAB_ACTIONS } from './lab.ts'
+import type { LabAction, LabScript } from './lab.ts'
+import { isCutShort, parseLabLink, MAX_LINK_LENGTH, formatLabLink } from './labLink.ts'
 
 const message = { kind: 'vote', height: 3, from: 1, to: 0, nth: 0 } as const
 const ACTIONS: LabAction[] = [

@@ -2,8 +2,8 @@
  * Encodes a lab run as a URL query, so that anyone who opens the link sees the same run. Values use
  * only letters, digits, `.`, `-` and `_`, which chat apps leave intact.
  */
-import { LAB_MESSAGE_KINDS, BYZANTINE_BEHAVIOURS, LAB_RULES_VERSION, MAX_LAB_ACTIONS } from './lab'
-import type { LabAction, Cast, LabScript, LabMessageId, CustomRules } from './lab'
+import { LAB_MESSAGE_KINDS, BYZANTINE_BEHAVIOURS, LAB_RULES_VERSION, MAX_LAB_ACTIONS } from './lab.ts'
+import type { LabAction, Cast, LabScript, LabMessageId, CustomRules } from './lab.ts'
 
 /** The maximum length of a link, because some programs truncate longer ones. */
 export const MAX_LINK_LENGTH = 2000

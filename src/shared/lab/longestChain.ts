@@ -2,8 +2,8 @@
  * Types and limits for the lab's model of longest-chain (Nakamoto) consensus. The model runs on the
  * same simulated network as the lab's BFT nodes, with the same seeds and faults.
  */
-import { DEFAULT_PACE_MS } from './lab'
-import type { Fate, LabAction, LabScript } from './lab'
+import { DEFAULT_PACE_MS } from './lab.ts'
+import type { Fate, LabAction, LabScript } from './lab.ts'
 
 /**
  * The complete input of a longest-chain run. `pace` is the mean block interval. A `LabScript` is

@@ -1,5 +1,5 @@
 /** Types and limits for the lab's attacks on the longest-chain model. */
-import type { ChainTrace } from './longestChain'
+import type { ChainTrace } from './longestChain.ts'
 
 /** One experiment. `percent` is the attacker's share of the hash power. */
 export type Attack =

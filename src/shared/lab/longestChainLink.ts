@@ -2,10 +2,10 @@
  * Encodes a longest-chain run as a URL query. The format is that of labLink.ts with one more
  * parameter, `h`, for the hash power, so a link can switch between the two protocols.
  */
-import type { LabScript } from './lab'
-import { formatLabLink, MAX_LINK_LENGTH, parseLabLink } from './labLink'
-import type { LabLink } from './labLink'
-import type { ChainScript } from './longestChain'
+import type { LabScript } from './lab.ts'
+import { formatLabLink, MAX_LINK_LENGTH, parseLabLink } from './labLink.ts'
+import type { LabLink } from './labLink.ts'
+import type { ChainScript } from './longestChain.ts'
 
 /** A script for both protocols. Only BFT reads the family, and only longest chain the hash power. */
 export type SharedScript = ChainScript & LabScript

@@ -2,7 +2,7 @@
 import type { PictureChoice } from '#agent/script/scriptMeme'
 import type { Square } from '#agent/script/tasteMap'
 import type { ScriptView } from '#agent/script/view'
-import type { ContestSettings, Entrant, EntryProblem } from '../contest/contest'
+import type { ContestSettings, Entrant, EntryProblem } from '../contest/contest.ts'
 
 /** `drawPicture` turns it into a picture. */
 export interface PlacedMeme extends PictureChoice {

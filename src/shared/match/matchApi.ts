@@ -1,5 +1,5 @@
 /** The calls of the worker that plays matches for the page. */
-import type { HandMove, MatchTurn, SeedJob, SeedResult } from './match'
+import type { HandMove, MatchTurn, SeedJob, SeedResult } from './match.ts'
 
 /** A worker has one sandbox, so a call must end before the next begins. */
 export interface MatchApi {

@@ -5,8 +5,8 @@ import { SCENES, STICKERS } from '#agent/pictures/scenes'
 import type { SceneName, StickerName } from '#agent/pictures/scenes'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
-import { MAX_CONTEST_BLOCKS, MAX_SEEDS } from '../contest/contest'
-import type { MatchResults } from './match'
+import { MAX_CONTEST_BLOCKS, MAX_SEEDS } from '../contest/contest.ts'
+import type { MatchResults } from './match.ts'
 
 const FORMAT = 'quorumble match'
 /** The version of the file's format. CONTRIBUTING says how to add one. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { nextToBeat, rankMatch } from './matchRanking'
+import { nextToBeat, rankMatch } from './matchRanking.ts'
 
 /** Ranks an author's entry with this score among three house agents, over one seed. */
 function nextFor(score: number): string | undefined {

@@ -1,10 +1,10 @@
 /** Ranks the entries of a match by their one score, and marks the leads that chance could explain. */
-import type { Entrant } from '../contest/contest'
-import { compareText, describeProblem } from '../contest/contestEntrants'
-import { estimate } from '../contest/contestRanking'
-import type { Estimate } from '../contest/contestRanking'
-import type { EntryResult, MatchResults, ScriptProblem } from './match'
-import { turnsIn } from './rules'
+import type { Entrant } from '../contest/contest.ts'
+import { compareText, describeProblem } from '../contest/contestEntrants.ts'
+import { estimate } from '../contest/contestRanking.ts'
+import type { Estimate } from '../contest/contestRanking.ts'
+import type { EntryResult, MatchResults, ScriptProblem } from './match.ts'
+import { turnsIn } from './rules.ts'
 
 export interface MatchStanding {
   readonly entrant: Entrant

@@ -1,6 +1,6 @@
 /** The settings of a match. None of them changes the chain's rules, and docs/guides/match.md explains them. */
 import { DEFAULT_TURNS, TURN_BLOCKS } from '#agent/script/tasteMap'
-import type { ContestSettings } from '../contest/contest'
+import type { ContestSettings } from '../contest/contest.ts'
 
 /** Ten seeds are enough to tell the house agents apart, and take about five seconds. */
 export const DEFAULT_MATCH: ContestSettings = { firstSeed: 1, seeds: 10, blocks: DEFAULT_TURNS * TURN_BLOCKS }

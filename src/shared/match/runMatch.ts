@@ -1,8 +1,8 @@
 /** Plays the seeds of a match on several lanes at once. The page and `quorumble try` share this schedule. */
 import { MAX_SCRIPT_LENGTH } from '#agent/config/config'
-import { configProblemOf } from '../contest/configProblem'
-import type { ContestSettings, Entrant, EntryProblem } from '../contest/contest'
-import type { MatchResults, SeedJob, SeedResult } from './match'
+import { configProblemOf } from '../contest/configProblem.ts'
+import type { ContestSettings, Entrant, EntryProblem } from '../contest/contest.ts'
+import type { MatchResults, SeedJob, SeedResult } from './match.ts'
 
 /** Plays one seed at a time, usually on a thread of its own. */
 export type Lane = (job: SeedJob) => Promise<SeedResult>

@@ -2,10 +2,10 @@
  * The types of the data that the node sends to the page about alliances, trust, influence and
  * notable incidents between agents (dramas).
  */
-import type { ConflictView, DisputableView } from './conflicts'
-import type { Hex } from '../hex'
-import type { BackingView } from '../views/backing'
-import type { StandingsView } from './standings'
+import type { ConflictView, DisputableView } from './conflicts.ts'
+import type { Hex } from '../hex.ts'
+import type { BackingView } from '../views/backing.ts'
+import type { StandingsView } from './standings.ts'
 
 export type AlliancePurpose = 'blockProduction' | 'mutualVote' | 'memePromotion' | 'defence' | 'custom'
 export type AllianceStatus = 'offered' | 'active' | 'expired' | 'broken' | 'lapsed'

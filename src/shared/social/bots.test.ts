@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { checkPersonality } from '#core/opinions/personalities'
-import { CAST, castMemberOf, botName } from './bots'
+import { CAST, castMemberOf, botName } from './bots.ts'
 
 it('gives each bot a valid personality of its own type', () => {
   expect(CAST.map(({ personality }) => checkPersonality(personality))).toEqual([null, null, null])

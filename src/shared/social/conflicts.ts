@@ -3,7 +3,7 @@
  * itself, and it is decided by votes. The types also cover contradictions that no agent has
  * disputed yet.
  */
-import type { Hex } from '../hex'
+import type { Hex } from '../hex.ts'
 
 /**
  * The kinds of contradiction for which an agent can be disputed on the chain:

@@ -3,8 +3,8 @@
  * binary encoding of a meme never leaves the worker.
  */
 import type { ReasonName } from '#core/opinions/blockEvaluation'
-import type { Hex } from '../hex'
-import type { MemeChanceForecast } from '../views/backing'
+import type { Hex } from '../hex.ts'
+import type { MemeChanceForecast } from '../views/backing.ts'
 
 /**
  * The placement of one layer of a meme's picture. Lengths are in units of a 1000 × 1000 canvas. `x`

@@ -2,7 +2,7 @@
  * The types that tell the page how validators took a block, in a family where their opinions delay
  * their votes (R8). All of it is derived from signed opinions and votes.
  */
-import type { Hex } from '../hex'
+import type { Hex } from '../hex.ts'
 
 /** What a validator holds against a block most. `other` is a reason that this node cannot name. */
 export type Objection =

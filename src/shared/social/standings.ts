@@ -3,9 +3,9 @@
  * recent final blocks, and what alliances and goals have come to for the node's own agent. Amounts
  * are in thousandths of a unit.
  */
-import type { Hex } from '../hex'
-import type { LentWin } from '../views/backing'
-import type { DecisiveWin } from './persuasion'
+import type { Hex } from '../hex.ts'
+import type { LentWin } from '../views/backing.ts'
+import type { DecisiveWin } from './persuasion.ts'
 
 export type StandingsMeasure = 'influence' | 'blocks' | 'rewards'
 

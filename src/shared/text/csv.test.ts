@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { toCsv } from './csv'
+import { toCsv } from './csv.ts'
 
 const cellOf = (text: string): string => toCsv([[text]]).slice(1, -2)
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { decodeTextFile, plainTextOf } from './fileText'
+import { decodeTextFile, plainTextOf } from './fileText.ts'
 
 const TEXT = 'name = "Zoë 🦊"\n# fine\n'
 const utf16Bytes = (text: string, littleEndian: boolean): number[] => [

@@ -1,6 +1,6 @@
 /** Decodes text files saved by any editor, for both the page and the command line. */
 import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js'
-import type { ApiResult } from '../apiResult'
+import type { ApiResult } from '../apiResult.ts'
 
 /**
  * Decodes UTF-8, or UTF-16 with a byte order mark, strips the mark and normalises line endings.

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { AgentLookup, replacedRows, withRows } from './agentLookup'
+import { AgentLookup, replacedRows, withRows } from './agentLookup.ts'
 
 const row = (publicKey: string, online = false) => ({ publicKey, online })
 const [ANNA, BEN, CLEO] = [row('anna'), row('ben', true), row('cleo')]

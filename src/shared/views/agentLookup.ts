@@ -2,7 +2,7 @@
  * Indexes successive lists of a room's agents. An old room lists hundreds of thousands, of which a
  * block replaces a few, and only the replaced rows are read.
  */
-import type { Hex } from '../hex'
+import type { Hex } from '../hex.ts'
 
 interface ListedAgent {
   readonly publicKey: Hex

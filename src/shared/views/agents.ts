@@ -1,8 +1,8 @@
 /** The agents of a room, and the program that runs this node's own agent. */
 
 import type { SocialStatus } from '#agent/social/status'
-import type { Hex } from '../hex'
-import type { AttemptView, ProducerMetrics } from './production'
+import type { Hex } from '../hex.ts'
+import type { AttemptView, ProducerMetrics } from './production.ts'
 
 export type { Restraint } from '#agent/social/status'
 

@@ -1,6 +1,6 @@
 /** Who lends a ticket to whom in a room with backing (R22), and what that is worth. Chances are in permille. */
 import type { BackingReason } from '#core/families/midnight/backing'
-import type { Hex } from '../hex'
+import type { Hex } from '../hex.ts'
 
 /** A member's ticket, as far as it goes to one proposer. */
 export interface Loan {

@@ -1,10 +1,10 @@
 /** Blocks and their transactions, and the round that decides the next block. */
 
 import type { TransactionLabel } from '#core/transactions/dispatcher'
-import type { ValidatorVotes } from '../chain/blockVotes'
-import type { Hex } from '../hex'
-import type { TransactionContent } from '../chain/transactionFields'
-import type { FamilyRules } from './room'
+import type { ValidatorVotes } from '../chain/blockVotes.ts'
+import type { Hex } from '../hex.ts'
+import type { TransactionContent } from '../chain/transactionFields.ts'
+import type { FamilyRules } from './room.ts'
 
 /**
  * A block's consensus status. `stale` means that a competing block became final. `tentative` means

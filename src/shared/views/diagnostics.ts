@@ -3,9 +3,9 @@
  */
 
 import type { StoreUsage } from '#node/ports'
-import type { Hex } from '../hex'
-import type { LightSyncView } from './light'
-import type { DeliveryView } from './network'
+import type { Hex } from '../hex.ts'
+import type { LightSyncView } from './light.ts'
+import type { DeliveryView } from './network.ts'
 
 export interface StorageView extends StoreUsage {
   /**

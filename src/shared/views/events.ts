@@ -1,6 +1,6 @@
 /** The feed of events that a node reports. */
 
-import type { Hex } from '../hex'
+import type { Hex } from '../hex.ts'
 
 /**
  * An entry in the event feed. `text` describes the event in a full sentence. The ids let the UI

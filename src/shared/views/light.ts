@@ -1,6 +1,6 @@
 /** Where a light node starts, and what it cost to reach the latest block. */
 
-import type { Hex } from '../hex'
+import type { Hex } from '../hex.ts'
 
 /** The data and time that a light node needed to sync to the latest block. */
 export interface LightSyncView {

@@ -1,6 +1,6 @@
 /** A node's peers and the messages that it exchanges with them. */
 
-import type { Hex } from '../hex'
+import type { Hex } from '../hex.ts'
 
 /**
  * How a peer is reached. If there are several links, the best is reported, in this order of

@@ -1,6 +1,6 @@
 /** This node's turns to propose a block, and their outcomes. */
 
-import type { Hex } from '../hex'
+import type { Hex } from '../hex.ts'
 
 /** A step in an attempt to produce a block. */
 export type AttemptStep = 'select' | 'build' | 'store' | 'announce' | 'notarised' | 'result'

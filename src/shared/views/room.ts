@@ -1,6 +1,6 @@
 /** The rules and settings of a room, as the screens show them. */
 
-import type { Hex } from '../hex'
+import type { Hex } from '../hex.ts'
 
 /** The rules and settings that apply to the whole room. */
 export interface RoomRules {

@@ -3,9 +3,9 @@
  */
 
 import type { FinalisedBy } from '#core/light/finalisedBy'
-import type { Hex } from '../hex'
-import type { Transport } from './network'
-import type { RoomRules } from './room'
+import type { Hex } from '../hex.ts'
+import type { Transport } from './network.ts'
+import type { RoomRules } from './room.ts'
 
 /**
  * A stable code for the reason why the node can or cannot propose or vote at the next height.

@@ -7,16 +7,16 @@
  * data, and none of it flows back into the core.
  */
 
-import type { SocialView } from '../social/alliances'
-import type { OwnTransaction } from '../chain/lookups'
-import type { PersuasionView } from '../social/persuasion'
-import type { AgentRunView, AgentView } from './agents'
-import type { ChainView, RoundView } from './chain'
-import type { NodeInfoView, StorageView } from './diagnostics'
-import type { EventView } from './events'
-import type { MessagePulse, PeerView } from './network'
-import type { MiningStatus } from './production'
-import type { Status } from './status'
+import type { SocialView } from '../social/alliances.ts'
+import type { OwnTransaction } from '../chain/lookups.ts'
+import type { PersuasionView } from '../social/persuasion.ts'
+import type { AgentRunView, AgentView } from './agents.ts'
+import type { ChainView, RoundView } from './chain.ts'
+import type { NodeInfoView, StorageView } from './diagnostics.ts'
+import type { EventView } from './events.ts'
+import type { MessagePulse, PeerView } from './network.ts'
+import type { MiningStatus } from './production.ts'
+import type { Status } from './status.ts'
 
 /**
  * A node's display data, split into parts (slices). The worker sends only the slices that changed.

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { assignmentOptions, parseAssignment, readAssignmentLink } from './assignment'
-import { packText } from '../text/packedText'
+import { assignmentOptions, parseAssignment, readAssignmentLink } from './assignment.ts'
+import { packText } from '../text/packedText.ts'
 
 const FILE = `format = 1
 title = "Zoë’s task"

@@ -7,11 +7,11 @@ import { parse, TomlError } from 'smol-toml'
 import * as v from 'valibot'
 import { explainSyntaxError } from '#agent/config/syntaxHints'
 import { findKeyLine } from '#agent/config/tomlLines'
-import { unpackText } from '../text/packedText'
-import type { ApiResult } from '../apiResult'
-import type { Stage } from './stages'
-import { ATTACKS, DEFAULT_RUNS, GOALS, MODEL_ATTACKS, WORKBENCH_LIMITS } from './workbench'
-import type { Attack, CheckOptions, ProtocolSettings } from './workbench'
+import { unpackText } from '../text/packedText.ts'
+import type { ApiResult } from '../apiResult.ts'
+import type { Stage } from './stages.ts'
+import { ATTACKS, DEFAULT_RUNS, GOALS, MODEL_ATTACKS, WORKBENCH_LIMITS } from './workbench.ts'
+import type { Attack, CheckOptions, ProtocolSettings } from './workbench.ts'
 
 /** The version of the file's format. Raise it when the meaning of a field changes. */
 const FORMAT = 1

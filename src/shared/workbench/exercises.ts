@@ -1,5 +1,5 @@
 /** The exercises of the protocol workbench: how each is judged, and where its code is. */
-import { MODEL_ATTACKS, type Attack, type CheckOptions, type ProtocolSettings } from './workbench'
+import { MODEL_ATTACKS, type Attack, type CheckOptions, type ProtocolSettings } from './workbench.ts'
 
 export type ExerciseId =
   | 'leader'

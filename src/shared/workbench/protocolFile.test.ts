@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { formatProtocolFile, parseProtocolFile } from './protocolFile'
-import type { Scenario } from './workbench'
+import { formatProtocolFile, parseProtocolFile } from './protocolFile.ts'
+import type { Scenario } from './workbench.ts'
 
 const SOURCE = "export const model = 'crash'\nexport const nodes = 3\n"
 const scenario: Scenario = {

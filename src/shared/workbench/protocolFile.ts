@@ -2,9 +2,9 @@
  * The file in which the page and `quorumble check` save a protocol with its counterexample. The
  * scenario is a comment on the last line, so the file is still a protocol that any editor opens.
  */
-import { printableJson } from '../text/printableJson'
-import type { Scenario } from './workbench'
-import { parseScenario } from './workbenchScenario'
+import { printableJson } from '../text/printableJson.ts'
+import type { Scenario } from './workbench.ts'
+import { parseScenario } from './workbenchScenario.ts'
 
 const MARKER = '// quorumble-scenario:'
 /** Saved files of version 1 use a subset of its faults, and have no secret. */

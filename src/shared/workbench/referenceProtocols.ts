@@ -1,5 +1,5 @@
 /** The workbench's reference protocols. The source of each is `public/protocols/<id>.js`. */
-import type { PlantedBug } from './workbench'
+import type { PlantedBug } from './workbench.ts'
 
 export interface ReferenceProtocol {
   id: string

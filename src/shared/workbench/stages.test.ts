@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { scoreStages, SINGLE_STAGE } from './stages'
+import { scoreStages, SINGLE_STAGE } from './stages.ts'
 
 const STAGES = [
   { name: 'Calm', points: 0.1, attacks: [] },

@@ -1,6 +1,6 @@
 /** Scores a protocol by the stages of an assignment, for the page, the command and the library alike. */
-import type { Attack, CheckResult } from './workbench'
-import { fitsProtocol } from './workbenchScenario'
+import type { Attack, CheckResult } from './workbench.ts'
+import { fitsProtocol } from './workbenchScenario.ts'
 
 export interface Stage {
   name: string

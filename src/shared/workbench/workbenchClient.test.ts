@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { WorkbenchClient } from './workbenchClient'
+import { WorkbenchClient } from './workbenchClient.ts'
 
 let workers, client
 beforeEach(() => {

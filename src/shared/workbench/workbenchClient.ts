@@ -11,8 +11,8 @@ import type {
   TraceResult,
   WorkbenchJob,
   WorkbenchNote
-} from './workbench'
-import { failedCheck } from './workbenchScenario'
+} from './workbench.ts'
+import { failedCheck } from './workbenchScenario.ts'
 
 /**
  * How many seconds a worker may stay silent, although it sends heartbeats between handler calls. This stops

@@ -1,8 +1,8 @@
 /** One descriptor for each kind of fault. The parser, the shrinker, the reports and the diagram work from this table. */
 import * as v from 'valibot'
-import { Integer } from '../parse'
-import { isWait, LATENCY_MS, WORKBENCH_LIMITS, type Attack, type Fault, type FaultOf, type Step } from './workbench'
-import { alterationOf, head, timeOf, type Phrases } from './workbenchText'
+import { Integer } from '../parse.ts'
+import { isWait, LATENCY_MS, WORKBENCH_LIMITS, type Attack, type Fault, type FaultOf, type Step } from './workbench.ts'
+import { alterationOf, head, timeOf, type Phrases } from './workbenchText.ts'
 
 interface Descriptor<F extends Fault> {
   fields: { [Field in Exclude<keyof F, 'kind'>]: v.GenericSchema<F[Field]> }

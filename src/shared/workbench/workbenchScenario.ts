@@ -1,9 +1,17 @@
 /** Checks scenarios that come from outside the search: from links, files and earlier versions of a protocol. */
 import * as v from 'valibot'
-import { Integer, parse } from '../parse'
-import { clientsOf, faultsAllowed, WORKBENCH_LIMITS } from './workbench'
-import type { Attack, CheckOptions, CheckResult, Fault, ProtocolError, ProtocolSettings, Scenario } from './workbench'
-import { descriptorOf, FAULTS, Instances } from './workbenchFaults'
+import { Integer, parse } from '../parse.ts'
+import { clientsOf, faultsAllowed, WORKBENCH_LIMITS } from './workbench.ts'
+import type {
+  Attack,
+  CheckOptions,
+  CheckResult,
+  Fault,
+  ProtocolError,
+  ProtocolSettings,
+  Scenario
+} from './workbench.ts'
+import { descriptorOf, FAULTS, Instances } from './workbenchFaults.ts'
 
 const kinds = Object.entries(FAULTS).map(([kind, { fields }]) => v.object({ kind: v.literal(kind), ...fields }))
 const FaultSchema = v.pipe(

@@ -1,5 +1,5 @@
 /** Writes the times, values, operations and faults of a workbench run, alike in the engine, the command and the page. */
-import type { Fault, Operation, RunTrace, TracedMessage } from './workbench'
+import type { Fault, Operation, RunTrace, TracedMessage } from './workbench.ts'
 
 /** The characters of an altered field's old and new value that fit into a sentence. */
 const ALTERED_LENGTH = 60

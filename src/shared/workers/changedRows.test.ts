@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { decodeRowDeltas, encodeRowDeltas } from './changedRows'
-import type { AgentView } from '../views/agents'
-import type { BlockView } from '../views/chain'
-import type { Update } from '../views/update'
+import { decodeRowDeltas, encodeRowDeltas } from './changedRows.ts'
+import type { AgentView } from '../views/agents.ts'
+import type { BlockView } from '../views/chain.ts'
+import type { Update } from '../views/update.ts'
 
 const block = (hash: string, more: Partial<BlockView> = {}) =>
   ({ hash, status: 'tentative', notarisedWeight: 0, ...more }) as BlockView

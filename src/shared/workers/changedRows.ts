@@ -3,10 +3,10 @@
  * hundreds or thousands of rows, of which only a few change between updates. The worker sends only the changed
  * ones and the page rebuilds the full lists, so listeners never see the encoding.
  */
-import { changedPositions, isSameRow, withRows } from '../views/agentLookup'
-import type { AgentView } from '../views/agents'
-import type { BlockView } from '../views/chain'
-import type { Update } from '../views/update'
+import { changedPositions, isSameRow, withRows } from '../views/agentLookup.ts'
+import type { AgentView } from '../views/agents.ts'
+import type { BlockView } from '../views/chain.ts'
+import type { Update } from '../views/update.ts'
 
 type Listener = (update: Update) => void | Promise<void>
 

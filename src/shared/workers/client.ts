@@ -3,16 +3,16 @@
  * paint, and exposes them through Comlink as if they were local objects.
  */
 import { proxy, wrap } from 'comlink'
-import type { NodeApi, ProofApi, SimApi, SimUpdate } from '../api'
-import type { ApiFailure, ApiResult } from '../apiResult'
-import { RTC_PORT_MESSAGE } from '../api'
-import type { Update } from '../views/update'
-import { decodeRowDeltas } from './changedRows'
-import { LOST_AGENT_MESSAGE } from './lostAgent'
-import { RetryingWorker } from './retryingWorker'
-import { TrustedWorker as Worker } from './trustedWorker'
-import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from './webAssembly'
-import { BUSY_PATIENCE_MS, NODE_PATIENCE_MS, watchWorker } from './workerWatch'
+import type { NodeApi, ProofApi, SimApi, SimUpdate } from '../api.ts'
+import type { ApiFailure, ApiResult } from '../apiResult.ts'
+import { RTC_PORT_MESSAGE } from '../api.ts'
+import type { Update } from '../views/update.ts'
+import { decodeRowDeltas } from './changedRows.ts'
+import { LOST_AGENT_MESSAGE } from './lostAgent.ts'
+import { RetryingWorker } from './retryingWorker.ts'
+import { TrustedWorker as Worker } from './trustedWorker.ts'
+import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from './webAssembly.ts'
+import { BUSY_PATIENCE_MS, NODE_PATIENCE_MS, watchWorker } from './workerWatch.ts'
 
 /**
  * The event fired when part of the app fails to load. Vite fires it for dynamic imports, and this

@@ -1,9 +1,9 @@
 /** The page's connection to a worker that plays matches. Only the screens that play one load it. */
-import type { MatchApi } from '../match/matchApi'
-import { connection } from './client'
-import type { Connection } from './client'
-import { RetryingWorker } from './retryingWorker'
-import { TrustedWorker as Worker } from './trustedWorker'
+import type { MatchApi } from '../match/matchApi.ts'
+import { connection } from './client.ts'
+import type { Connection } from './client.ts'
+import { RetryingWorker } from './retryingWorker.ts'
+import { TrustedWorker as Worker } from './trustedWorker.ts'
 
 export const openMatchWorker = (): Connection<MatchApi> =>
   connection<MatchApi>(

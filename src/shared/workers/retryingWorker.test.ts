@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { LISTENING, RetryingWorker } from './retryingWorker'
+import { LISTENING, RetryingWorker } from './retryingWorker.ts'
 
 class FakeWorker extends EventTarget {
   posted = []

@@ -4,7 +4,7 @@
  * queues messages until the worker reports that it is listening, and replaces a worker that does
  * not report in time or whose download fails while the server restarts.
  */
-import { createLoadRetry } from '../serverRestart'
+import { createLoadRetry } from '../serverRestart.ts'
 
 /** The first message that a worker posts, once it is ready to receive messages. */
 export const LISTENING = 'listening'

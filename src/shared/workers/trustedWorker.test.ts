@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { checkWorkerUrl } from './trustedWorker'
+import { checkWorkerUrl } from './trustedWorker.ts'
 
 beforeEach(() => void vi.stubGlobal('location', { origin: 'http://host' }))
 afterEach(() => void vi.unstubAllGlobals())

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { answerPings, BUSY_PATIENCE_MS, CHECK_INTERVAL_MS, NODE_PATIENCE_MS, watchWorker } from './workerWatch'
+import { answerPings, BUSY_PATIENCE_MS, CHECK_INTERVAL_MS, NODE_PATIENCE_MS, watchWorker } from './workerWatch.ts'
 
 /** One end of a channel whose deliveries can be held back. */
 class Port extends EventTarget {

@@ -20,8 +20,8 @@ import type { MessageOf } from '#core/encoding/wire'
 import type { NodeCore } from '#node/full/nodeCore'
 import type { Intent, ReplyName } from '#node/base/messages'
 import type { Topic } from '#node/ports'
-import type { Random } from '../engine/random'
-import type { AdversaryKind } from '../engine/scenario'
+import type { Random } from '../engine/random.ts'
+import type { AdversaryKind } from '../engine/scenario.ts'
 
 /** A message that an adversary sends to a chosen set of nodes. */
 export interface OutgoingMessage {

@@ -2,14 +2,14 @@
  * Maps each Byzantine behaviour to the class that implements it. The base class implements all
  * behaviours that are not listed.
  */
-import type { AdversaryKind } from '../engine/scenario'
-import { Censor } from './censor'
-import { Claimant } from './claimant'
-import { Echo } from './echo'
-import { Adversary } from './adversary'
-import { Lender } from './lender'
-import { Phantom } from './phantom'
-import { Spoiler } from './spoiler'
+import type { AdversaryKind } from '../engine/scenario.ts'
+import { Censor } from './censor.ts'
+import { Claimant } from './claimant.ts'
+import { Echo } from './echo.ts'
+import { Adversary } from './adversary.ts'
+import { Lender } from './lender.ts'
+import { Phantom } from './phantom.ts'
+import { Spoiler } from './spoiler.ts'
 
 const CLASSES: Partial<Record<AdversaryKind, typeof Adversary>> = {
   lateShow: Spoiler,

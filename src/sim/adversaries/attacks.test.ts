@@ -2,13 +2,13 @@
 import { describe, expect, it } from 'vitest'
 import { FIRST_VERSION, RULES_VERSION } from '#core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { checkPlan } from '../faults/faultPlan'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { decodeRun, encodeRun } from '../engine/runFile'
-import { ADVERSARY_KINDS, createScenario } from '../engine/scenario'
-import type { AdversaryKind } from '../engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
-import { attackRun } from './attacks'
+import { checkPlan } from '../faults/faultPlan.ts'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { decodeRun, encodeRun } from '../engine/runFile.ts'
+import { ADVERSARY_KINDS, createScenario } from '../engine/scenario.ts'
+import type { AdversaryKind } from '../engine/scenario.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
+import { attackRun } from './attacks.ts'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 const attack = (behaviour: AdversaryKind, virtualMs: number, change = {}) =>

@@ -5,12 +5,12 @@
  */
 import { MEMBERSHIP_OPEN, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '#core/consensus/validatorSet'
 import { familyModule } from '#core/families/registry'
-import type { Fault } from '../faults/faultPlan'
-import { Random, streams } from '../engine/random'
-import type { Run } from '../engine/runFile'
-import { FAULT_FREE, STANDARD, createScenario } from '../engine/scenario'
-import type { AdversaryKind, Scenario } from '../engine/scenario'
-import { LARGE_PLOT_LEAVES } from './censor'
+import type { Fault } from '../faults/faultPlan.ts'
+import { Random, streams } from '../engine/random.ts'
+import type { Run } from '../engine/runFile.ts'
+import { FAULT_FREE, STANDARD, createScenario } from '../engine/scenario.ts'
+import type { AdversaryKind, Scenario } from '../engine/scenario.ts'
+import { LARGE_PLOT_LEAVES } from './censor.ts'
 
 /** Byzantine nodes behave honestly until this time, so that the room has some blocks first. */
 const ATTACK_START_MS = 4000

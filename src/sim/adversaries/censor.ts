@@ -19,8 +19,8 @@ import { TX_DEPOSIT, TX_PLOT } from '#core/transactions/dispatcher'
 import type { Intent } from '#node/base/messages'
 import type { Topic } from '#node/ports'
 import { composeIntent } from '#node/transactions/payloads'
-import { Adversary } from './adversary'
-import type { OutgoingMessage } from './adversary'
+import { Adversary } from './adversary.ts'
+import type { OutgoingMessage } from './adversary.ts'
 import { leafFunctionFor } from '#core/plots/leafFunctions'
 
 /**

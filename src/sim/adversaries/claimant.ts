@@ -11,8 +11,8 @@ import { TX_PLOT } from '#core/transactions/dispatcher'
 import type { MessageOf } from '#core/encoding/wire'
 import type { Intent, ReplyName } from '#node/base/messages'
 import type { Topic } from '#node/ports'
-import { Adversary } from './adversary'
-import type { OutgoingMessage } from './adversary'
+import { Adversary } from './adversary.ts'
+import type { OutgoingMessage } from './adversary.ts'
 
 /** Used as both the seed and the root of the fake plot. */
 const FAKE_PLOT_BYTES = new Uint8Array(32).fill(7)

@@ -26,8 +26,8 @@ import type { Header } from '#core/schema'
 import { seatingOf } from '#core/state/seating'
 import { TX_HEARTBEAT, TX_LEAVE, TX_REGISTER } from '#core/transactions/dispatcher'
 import type { NodeCore } from '#node/full/nodeCore'
-import type { Random } from '../engine/random'
-import type { OutgoingMessage } from './adversary'
+import type { Random } from '../engine/random.ts'
+import type { OutgoingMessage } from './adversary.ts'
 
 /**
  * What the keys announce in each round:

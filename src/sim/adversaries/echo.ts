@@ -10,8 +10,8 @@ import type { GossipName } from '#node/base/messages'
 import { TOPIC_KINDS } from '#node/base/messages'
 import type { MessageOf } from '#core/encoding/wire'
 import type { Topic } from '#node/ports'
-import { Adversary } from './adversary'
-import type { OutgoingMessage } from './adversary'
+import { Adversary } from './adversary.ts'
+import type { OutgoingMessage } from './adversary.ts'
 
 /**
  * Maximum number of stored messages. It is enough for one message of each kind from every visitor

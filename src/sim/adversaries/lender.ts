@@ -20,8 +20,8 @@ import { TX_ALLIANCE_SIGN, TX_MEME, TX_REACT } from '#core/transactions/dispatch
 import { signMarkedRegistration } from '#core/transactions/lightRegistration'
 import type { Intent } from '#node/base/messages'
 import { composeIntent } from '#node/transactions/payloads'
-import { Adversary } from './adversary'
-import type { OutgoingMessage } from './adversary'
+import { Adversary } from './adversary.ts'
+import type { OutgoingMessage } from './adversary.ts'
 
 /** The number of light keys. Half of them lend at a time, which outnumbers the proposers of a small room. */
 const LIGHT_KEYS = 12

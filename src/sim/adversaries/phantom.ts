@@ -7,8 +7,8 @@ import { VOTE_NOTARISE } from '#core/schema'
 import { signVote } from '#core/crypto/signing'
 import { encodeMessage } from '#core/encoding/wire'
 import type { Topic } from '#node/ports'
-import { Adversary } from './adversary'
-import type { OutgoingMessage } from './adversary'
+import { Adversary } from './adversary.ts'
+import type { OutgoingMessage } from './adversary.ts'
 
 export class Phantom extends Adversary {
   #round = 0

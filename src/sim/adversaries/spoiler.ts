@@ -21,8 +21,8 @@ import { VOTE_NOTARISE } from '#core/schema'
 import { blockHash, signVote } from '#core/crypto/signing'
 import { decodeMessage, encodeMessage } from '#core/encoding/wire'
 import type { Topic } from '#node/ports'
-import { Adversary } from './adversary'
-import type { OutgoingMessage } from './adversary'
+import { Adversary } from './adversary.ts'
+import type { OutgoingMessage } from './adversary.ts'
 
 /** The `lateShow` adversary's block reaches one node this long before voting starts. */
 const EARLY_MS = 5

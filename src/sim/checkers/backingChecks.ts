@@ -15,8 +15,8 @@ import { memeAt, memePosition, REACTION_LIKE, REACTION_LOVE } from '#core/state/
 import { activeAlliances } from '#core/state/trust'
 import type { WorldState } from '#core/state/worldState'
 import { TX_REACT } from '#core/transactions/dispatcher'
-import { MAX_REFERENCE_STATES } from './referenceChain'
-import { Violation } from './violation'
+import { MAX_REFERENCE_STATES } from './referenceChain.ts'
+import { Violation } from './violation.ts'
 
 const pairOf = (lender: Uint8Array, author: Uint8Array): string => cachedHex(lender) + cachedHex(author)
 

@@ -11,8 +11,8 @@ import { fail } from '#core/result'
 import type { AgentRecord } from '#core/schema'
 import { incomingTrust } from '#core/state/trust'
 import type { WorldState } from '#core/state/worldState'
-import { FAULT_FREE } from '../engine/scenario'
-import type { Mutant, Scenario } from '../engine/scenario'
+import { FAULT_FREE } from '../engine/scenario.ts'
+import type { Mutant, Scenario } from '../engine/scenario.ts'
 
 /** The parts of a simplified draw, in which the first lenders lend, each to the first proposer that it backs. */
 interface Draw {

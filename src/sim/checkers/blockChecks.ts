@@ -13,9 +13,9 @@ import { HeartbeatPayload, State } from '#core/schema'
 import type { Block, Header } from '#core/schema'
 import type { WorldState } from '#core/state/worldState'
 import { TX_HEARTBEAT } from '#core/transactions/dispatcher'
-import type { CheckerOptions } from './checkerOptions'
-import type { ReferenceChain } from './referenceChain'
-import { Violation } from './violation'
+import type { CheckerOptions } from './checkerOptions.ts'
+import type { ReferenceChain } from './referenceChain.ts'
+import { Violation } from './violation.ts'
 
 /**
  * The number of heights between two recomputations of the parent's state root, in the check that

@@ -4,11 +4,11 @@ import { cachedHex } from '#core/encoding/bytes'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
 import type { ValidatorSet } from '#core/state/worldState'
 import type { StoredCertificate } from '#node/ports'
-import type { CheckerOptions } from './checkerOptions'
-import type { ReferenceValidators } from './referenceValidators'
-import type { SigningHistory } from './signingHistory'
-import { StoredVoters } from './storedVoters'
-import { Violation } from './violation'
+import type { CheckerOptions } from './checkerOptions.ts'
+import type { ReferenceValidators } from './referenceValidators.ts'
+import type { SigningHistory } from './signingHistory.ts'
+import { StoredVoters } from './storedVoters.ts'
+import { Violation } from './violation.ts'
 
 export class CertificateChecks {
   readonly #rules: ChainRules

@@ -5,8 +5,8 @@ import { PostPayload } from '#core/channels/schema'
 import { fromUtf8, toHex } from '#core/encoding/bytes'
 import { decodeTrusted } from '#core/encoding/codec'
 import { TX_POST } from '#core/transactions/dispatcher'
-import type { Checkers } from './checkers'
-import { Violation } from './violation'
+import type { Checkers } from './checkers.ts'
+import { Violation } from './violation.ts'
 
 type Post = Omit<ChannelMessage, 'index' | 'name'> & { channel: string }
 

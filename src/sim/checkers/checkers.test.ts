@@ -16,9 +16,16 @@ import type { Effect } from '#node/base/messages'
 import { NodeCore } from '#node/full/nodeCore'
 import { EMPTY_BATCH } from '#node/ports'
 import type { CommitBatch, Stored } from '#node/ports'
-import { Checkers } from './checkers'
-import { checkLiveness, checkNoTimerWait, INCLUSION_HEIGHTS, InclusionWatch, maxStallMs, StallWatch } from './liveness'
-import type { Progress } from './liveness'
+import { Checkers } from './checkers.ts'
+import {
+  checkLiveness,
+  checkNoTimerWait,
+  INCLUSION_HEIGHTS,
+  InclusionWatch,
+  maxStallMs,
+  StallWatch
+} from './liveness.ts'
+import type { Progress } from './liveness.ts'
 
 const network = createNetwork(4)
 const { signers } = network

@@ -6,7 +6,7 @@ import { decode } from '#core/encoding/codec'
 import { CheckpointPayload } from '#core/schema'
 import type { Transaction } from '#core/schema'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
-import { Violation } from './violation'
+import { Violation } from './violation.ts'
 
 export class CheckpointWatch {
   /** The highest final height whose write has completed. */

@@ -5,8 +5,8 @@ import { elect } from '#core/consensus/committee'
 import { cachedHex, equalBytes } from '#core/encoding/bytes'
 import { Hall } from '#core/testing/hall'
 import { signerAt } from '#core/testing/network'
-import { CommitteeChecks } from './committeeChecks'
-import { TurnWatch } from './turnWatch'
+import { CommitteeChecks } from './committeeChecks.ts'
+import { TurnWatch } from './turnWatch.ts'
 
 const MEMBERS = 12
 

@@ -13,7 +13,7 @@ import { seatingOf } from '#core/state/seating'
 import type { Seating } from '#core/state/seatingSchema'
 import type { WorldState } from '#core/state/worldState'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
-import { Violation } from './violation'
+import { Violation } from './violation.ts'
 
 const keysOf = (members: readonly { publicKey: Uint8Array }[]): string[] =>
   members.map(({ publicKey }) => cachedHex(publicKey))

@@ -5,8 +5,8 @@ import { lowestTicketFirst } from '#core/families/common'
 import type { AgentRecord, ValidatorEntry } from '#core/schema'
 import { seatingOf } from '#core/state/seating'
 import type { Seating } from '#core/state/seatingSchema'
-import { FAULT_FREE } from '../engine/scenario'
-import type { Mutant } from '../engine/scenario'
+import { FAULT_FREE } from '../engine/scenario.ts'
+import type { Mutant } from '../engine/scenario.ts'
 
 /** A fault-free room that has more members than seats. */
 const CROWDED = {

@@ -10,8 +10,8 @@ import {
   MAX_REQUESTS
 } from '#core/limits'
 import type { NodeCore } from '#node/full/nodeCore'
-import type { ReferenceChain } from './referenceChain'
-import { Violation } from './violation'
+import type { ReferenceChain } from './referenceChain.ts'
+import { Violation } from './violation.ts'
 
 export function checkLimits(node: number, core: NodeCore, nodeCount: number, chain: ReferenceChain): void {
   if (core.mempool.size > MAX_MEMPOOL_TRANSACTIONS)

@@ -10,7 +10,7 @@ import type { Transaction } from '#core/schema'
 import { transactionId } from '#core/crypto/signing'
 import type { Effect } from '#node/base/messages'
 import type { NodeCore } from '#node/full/nodeCore'
-import { Violation } from './violation'
+import { Violation } from './violation.ts'
 
 /**
  * Grace period after the last fault, in which nodes restart, catch up and agree on a round. Slots

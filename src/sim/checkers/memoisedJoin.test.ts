@@ -2,9 +2,9 @@ import { expect, it } from 'vitest'
 import { genesisState } from '#core/chain/genesis'
 import { chunkOf, manifestOf } from '#core/state/chunks'
 import { StateIndex } from '#core/state/worldState'
-import { memoiseJoinState } from './memoisedJoin'
-import { createScenario } from '../engine/scenario'
-import { Simulation } from '../engine/simulation'
+import { memoiseJoinState } from './memoisedJoin.ts'
+import { createScenario } from '../engine/scenario.ts'
+import { Simulation } from '../engine/simulation.ts'
 
 const state = genesisState(
   new Simulation(createScenario('standard', { seed: 1, nodes: 4, byzantine: 0 }), { fastVerify: null }).genesis,

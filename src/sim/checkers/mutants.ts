@@ -18,10 +18,10 @@ import { TX_TRANSFER } from '#core/transactions/dispatcher'
 import { isQuorum } from '#core/state/worldState'
 import type { ValidatorSet, WorldState } from '#core/state/worldState'
 import type { MessageOf } from '#core/encoding/wire'
-import { BACKING_MUTANTS } from './backingMutants'
-import { COMMITTEE_MUTANTS } from './committeeMutants'
-import { FAULT_FREE } from '../engine/scenario'
-import type { Mutant, Scenario } from '../engine/scenario'
+import { BACKING_MUTANTS } from './backingMutants.ts'
+import { COMMITTEE_MUTANTS } from './committeeMutants.ts'
+import { FAULT_FREE } from '../engine/scenario.ts'
+import type { Mutant, Scenario } from '../engine/scenario.ts'
 
 /**
  * Breaks R5: a node votes to finalise the block that won the round even if it has also voted to

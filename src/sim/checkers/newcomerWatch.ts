@@ -1,5 +1,5 @@
 /** Measures how long honest visitors wait for their registration to become final at the server. */
-import type { Simulation } from '../engine/simulation'
+import type { Simulation } from '../engine/simulation.ts'
 
 export class NewcomerWatch {
   longestWaitMs = 0

@@ -3,7 +3,7 @@ import { signTransaction } from '#core/crypto/signing'
 import { signerAt } from '#core/testing/network'
 import { TransactionJournal } from '#node/transactions/journal'
 import { transferOf } from '#node/transactions/payloads'
-import { OUTCOME_HEIGHTS, OutcomeChecks } from './outcomeChecks'
+import { OUTCOME_HEIGHTS, OutcomeChecks } from './outcomeChecks.ts'
 
 const signer = signerAt(1)
 function payment(nonce, amount) {

@@ -9,7 +9,7 @@ import { TX_HEARTBEAT, TX_LEAVE, TX_PRODUCER } from '#core/transactions/dispatch
 import { idOf } from '#node/transactions/journal'
 import type { TransactionJournal } from '#node/transactions/journal'
 import type { JournalEntry } from '#node/transactions/journalText'
-import { Violation } from './violation'
+import { Violation } from './violation.ts'
 
 /**
  * The number of blocks within which a running node must know a transaction's outcome (T2). It allows

@@ -4,7 +4,7 @@
  * real rules survive.
  */
 import { expect, it } from 'vitest'
-import { RECOVERY_MUTANTS } from './recoveryMutants'
+import { RECOVERY_MUTANTS } from './recoveryMutants.ts'
 import {
   forgetCheckpoint,
   loseCheckpointInCrash,
@@ -13,7 +13,7 @@ import {
   replayReleasedGoodbye,
   restartBelowOwnVote,
   votingRoom
-} from '../testing/recoverySchedules'
+} from '../testing/recoverySchedules.ts'
 
 const roomOfFour = (mutant, changes = {}) => votingRoom(4, { mutant, latencyMs: [20, 40], ...changes })
 

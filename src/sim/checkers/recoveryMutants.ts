@@ -3,7 +3,7 @@
  * recoveryMutants.test.ts defines the faults that expose each one.
  */
 import { RecoveryCoordinator } from '#node/recovery/coordinator'
-import type { Mutant } from '../engine/scenario'
+import type { Mutant } from '../engine/scenario.ts'
 
 type Arguments = ConstructorParameters<typeof RecoveryCoordinator>
 

@@ -5,7 +5,7 @@ import { CheckpointPayload } from '#core/schema'
 import type { Block, Genesis } from '#core/schema'
 import type { ValidatorSet } from '#core/state/worldState'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
-import type { ReferenceChain } from './referenceChain'
+import type { ReferenceChain } from './referenceChain.ts'
 
 export class ReferenceValidators {
   readonly #chain: ReferenceChain

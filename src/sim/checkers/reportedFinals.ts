@@ -3,8 +3,8 @@
  * takes its place (S1). The reference chain follows the nodes' stores, so it forgets the blocks that
  * the authority loses. Their users do not forget them.
  */
-import type { ReferenceChain } from './referenceChain'
-import { Violation } from './violation'
+import type { ReferenceChain } from './referenceChain.ts'
+import { Violation } from './violation.ts'
 
 export class ReportedFinals {
   readonly #chain: ReferenceChain

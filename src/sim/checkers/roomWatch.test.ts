@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { RoomWatch } from './roomWatch'
+import { RoomWatch } from './roomWatch.ts'
 
 const LIMITS = { rowLimit: 4, singleProposal: true, pauseLimitMs: 30_000, keepsSeats: true }
 

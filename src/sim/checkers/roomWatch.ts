@@ -3,7 +3,7 @@
  * may set on it (L5–L8). The checks use what honest nodes finalise and propose, never the status
  * that they report.
  */
-import { Violation } from './violation'
+import { Violation } from './violation.ts'
 
 /**
  * The time without a new final block after which the next block counts as overdue. It is two block

@@ -2,7 +2,7 @@
 import { expect, it, vi } from 'vitest'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { systemClock } from '#platform/systemClock'
-import { runScenario } from '../service/batchRuns'
+import { runScenario } from '../service/batchRuns.ts'
 
 const RUN = {
   family: 'midnight',

@@ -7,7 +7,7 @@
 import { verifyZip215 } from '#core/crypto/ed25519'
 import type { SignatureCheck } from '#core/crypto/ed25519'
 import type { BatchVerifier } from '#core/crypto/verifier'
-import { Violation } from './violation'
+import { Violation } from './violation.ts'
 
 /**
  * Number of signatures sent to the verifier thread in one batch. A batch takes a few milliseconds,

@@ -11,8 +11,8 @@ import { equalBytes, toHex } from '#core/encoding/bytes'
 import type { MessageOf } from '#core/encoding/wire'
 import { VOTE_FINALISE } from '#core/schema'
 import type { GossipName } from '#node/base/messages'
-import type { SigningHistory } from './signingHistory'
-import { Violation } from './violation'
+import type { SigningHistory } from './signingHistory.ts'
+import { Violation } from './violation.ts'
 
 export class SigningChecks {
   readonly #rules: ChainRules

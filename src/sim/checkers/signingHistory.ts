@@ -3,7 +3,7 @@
  * and proposal that it has stored. This history survives crashes and never reads a node's own
  * state.
  */
-import { Violation } from './violation'
+import { Violation } from './violation.ts'
 
 /** Number of heights retained below the newest final block. No node votes that far back. */
 const RETAINED_HEIGHTS = 512

@@ -8,10 +8,10 @@ import { StateIndex } from '#core/state/worldState'
 import type { WorldState } from '#core/state/worldState'
 import type { CommitBatch, Stored } from '#node/ports'
 import { restoreTree } from '#node/storage/restoreTree'
-import { ExecutionMemo } from '../engine/executionMemo'
-import { memoiseJoinState } from './memoisedJoin'
-import type { ReferenceChain } from './referenceChain'
-import { Violation } from './violation'
+import { ExecutionMemo } from '../engine/executionMemo.ts'
+import { memoiseJoinState } from './memoisedJoin.ts'
+import type { ReferenceChain } from './referenceChain.ts'
+import { Violation } from './violation.ts'
 
 /** Read access to the data that a node has already stored. */
 export interface StoreView {

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
 import { Certificate } from '#core/schema'
-import { Random } from '../engine/random'
-import { StoredVoters } from './storedVoters'
+import { Random } from '../engine/random.ts'
+import { StoredVoters } from './storedVoters.ts'
 
 const random = new Random(1)
 const [known, unknown, hash] = [random.bytes(32), random.bytes(32), random.bytes(32)]

@@ -9,9 +9,9 @@ import type { Genesis } from '#core/schema'
 import { spaceOf } from '#core/state/provedSpace'
 import { seatingOf } from '#core/state/seating'
 import type { WorldState } from '#core/state/worldState'
-import { blocksPerRotation, hasEqualWeights } from './committeeChecks'
-import type { NodeKey } from './roomWatch'
-import { Violation } from './violation'
+import { blocksPerRotation, hasEqualWeights } from './committeeChecks.ts'
+import type { NodeKey } from './roomWatch.ts'
+import { Violation } from './violation.ts'
 
 /** A member may just have missed its place in one lap, and come last in the next. */
 const MAX_WAIT_LAPS = 2

@@ -2,10 +2,10 @@ import { parseArgs } from 'node:util'
 import { expect, it } from 'vitest'
 import { LAB_RULES_VERSION } from '#shared/lab/lab'
 import { RULES_VERSION } from '#core/state/version'
-import { decodeRun, encodeRun } from '../engine/runFile'
-import { planCampaign } from './campaign'
-import { FLAGS, readOptions } from './flags'
-import { checkLending } from './lendingCheck'
+import { decodeRun, encodeRun } from '../engine/runFile.ts'
+import { planCampaign } from './campaign.ts'
+import { FLAGS, readOptions } from './flags.ts'
+import { checkLending } from './lendingCheck.ts'
 
 function firstRun(args: string) {
   const campaign = planCampaign(readOptions(parseArgs({ args: args.split(' '), options: FLAGS }).values))

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readOptions } from './flags'
+import { readOptions } from './flags.ts'
 
 it('reads a list of adversaries and a flawed rule', () => {
   expect(readOptions({ adversaries: 'echo,clone' }).adversaries).toEqual(['echo', 'clone'])

@@ -2,12 +2,12 @@
 import { FAMILIES } from '#core/families/registry'
 import { LAB_RULES_VERSION } from '#shared/lab/lab'
 import { HIGHEST_UPGRADE, RULES_VERSION, STATE_VERSION } from '#core/state/version'
-import { MUTANTS } from '../checkers/mutants'
-import { RECOVERY_MUTANTS } from '../checkers/recoveryMutants'
-import { ALL_ADVERSARY_KINDS } from '../engine/scenario'
-import { FLAWED_RULES } from '../flawedRules/index'
-import { supportedFamilies } from '../flawedRules/report'
-import { HABIT_NAMES, habitLines } from '../workloads/visits'
+import { MUTANTS } from '../checkers/mutants.ts'
+import { RECOVERY_MUTANTS } from '../checkers/recoveryMutants.ts'
+import { ALL_ADVERSARY_KINDS } from '../engine/scenario.ts'
+import { FLAWED_RULES } from '../flawedRules/index.ts'
+import { supportedFamilies } from '../flawedRules/report.ts'
+import { HABIT_NAMES, habitLines } from '../workloads/visits.ts'
 
 /** A mistake on the command line. The message is written for the user. */
 export class UsageError extends Error {}

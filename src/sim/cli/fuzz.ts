@@ -18,7 +18,7 @@ import { certificateFor, compose, createNetwork, makeBlock } from '#core/testing
 import { sampleOf } from '#core/testing/sample'
 import { decodeMessage, encodeMessage, MESSAGES } from '#core/encoding/wire'
 import type { MessageName } from '#core/encoding/wire'
-import { Random } from '../engine/random'
+import { Random } from '../engine/random.ts'
 import { argumentErrorMessage } from '#platform/server/argumentErrors'
 
 /** Time limit for decoding one input. A peer could use a slower input to block the page. */

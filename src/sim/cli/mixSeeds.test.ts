@@ -5,10 +5,10 @@
 import { parseArgs } from 'node:util'
 import { expect, it } from 'vitest'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { runRoom } from '../engine/runRoom'
-import { planCampaign } from './campaign'
-import { FLAGS, readOptions } from './flags'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { runRoom } from '../engine/runRoom.ts'
+import { planCampaign } from './campaign.ts'
+import { FLAGS, readOptions } from './flags.ts'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 

@@ -1,5 +1,5 @@
 /** Formats the results of room simulations for the command line. */
-import type { RoomReport } from '../engine/runRoom'
+import type { RoomReport } from '../engine/runRoom.ts'
 
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`
 const percent = (part: number, whole: number): string => `${whole === 0 ? '0.0' : ((100 * part) / whole).toFixed(1)} %`

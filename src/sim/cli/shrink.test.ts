@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { planFaults } from '../faults/faultPlan'
-import type { Run } from '../engine/runFile'
-import { createScenario } from '../engine/scenario'
-import { shrink } from './shrink'
-import type { RunFailure } from './shrink'
+import { planFaults } from '../faults/faultPlan.ts'
+import type { Run } from '../engine/runFile.ts'
+import { createScenario } from '../engine/scenario.ts'
+import { shrink } from './shrink.ts'
+import type { RunFailure } from './shrink.ts'
 
 const scenario = createScenario('standard', { seed: 11, nodes: 7, byzantine: 2, liars: ['equivocate'] })
 const run: Run = { scenario, plan: planFaults(scenario) }

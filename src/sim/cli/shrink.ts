@@ -3,11 +3,11 @@
  * then removes whole kinds of faults, nodes, and finally single faults (delta debugging, Zeller and
  * Hildebrandt 2002).
  */
-import { FAULT_KINDS } from '../faults/faultPlan'
-import type { Fault, FaultPlan } from '../faults/faultPlan'
-import type { Run } from '../engine/runFile'
-import { FAULT_FREE } from '../engine/scenario'
-import type { Invariant } from '../checkers/violation'
+import { FAULT_KINDS } from '../faults/faultPlan.ts'
+import type { Fault, FaultPlan } from '../faults/faultPlan.ts'
+import type { Run } from '../engine/runFile.ts'
+import { FAULT_FREE } from '../engine/scenario.ts'
+import type { Invariant } from '../checkers/violation.ts'
 
 /** Describes how a run failed. `at` is in virtual ms since the start. */
 export interface RunFailure {

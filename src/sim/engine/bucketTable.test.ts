@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { BucketTable } from './bucketTable'
-import { Random } from './random'
+import { BucketTable } from './bucketTable.ts'
+import { Random } from './random.ts'
 
 it('gives each node its own rate-limit bucket for each peer, and resets those buckets when the node restarts', () => {
   const random = new Random(1)

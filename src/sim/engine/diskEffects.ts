@@ -2,11 +2,11 @@
 import { decodeTrusted } from '#core/encoding/codec'
 import { Block } from '#core/schema'
 import type { Effect } from '#node/base/messages'
-import type { RunMonitor } from '../checkers/runMonitor'
-import type { EventQueue } from './eventQueue'
-import { Random, streams } from './random'
-import type { SimEvent, SimHost, PassInput } from './simEvent'
-import type { SimNode } from './simNode'
+import type { RunMonitor } from '../checkers/runMonitor.ts'
+import type { EventQueue } from './eventQueue.ts'
+import { Random, streams } from './random.ts'
+import type { SimEvent, SimHost, PassInput } from './simEvent.ts'
+import type { SimNode } from './simNode.ts'
 
 export class DiskEffects {
   readonly #host: SimHost

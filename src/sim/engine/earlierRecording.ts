@@ -9,12 +9,12 @@ import { replyTo } from '#node/base/messages'
 import type { Effect, Input } from '#node/base/messages'
 import type { NodeCore } from '#node/full/nodeCore'
 import type { NodeOptions } from '#node/full/nodeOptions'
-import { RecordedRecovery } from './recordedRecovery'
-import type { Followed } from './recordedRecovery'
-import { hashOf } from './recordedStep'
-import { RecoveryReadAhead } from './recoveryReadAhead'
-import type { AnnotatedStep } from './recoveryReadAhead'
-import { STORED_CHECKPOINT_REVISION } from './recoveryRevision'
+import { RecordedRecovery } from './recordedRecovery.ts'
+import type { Followed } from './recordedRecovery.ts'
+import { hashOf } from './recordedStep.ts'
+import { RecoveryReadAhead } from './recoveryReadAhead.ts'
+import type { AnnotatedStep } from './recoveryReadAhead.ts'
+import { STORED_CHECKPOINT_REVISION } from './recoveryRevision.ts'
 
 /** Maximum requests that await a recorded reply. A node has far fewer pending at one time. */
 const MAX_OPEN_REQUESTS = 1024

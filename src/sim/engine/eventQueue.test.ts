@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { EventQueue } from './eventQueue'
+import { EventQueue } from './eventQueue.ts'
 
 describe('EventQueue', () => {
   it('pops events in order of time and then of insertion, however far ahead they are scheduled', async () => {

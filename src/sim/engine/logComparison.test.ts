@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { LogComparison } from './logComparison'
-import { encodeRun } from './runFile'
-import { faultyScenario } from '../testing/runs'
+import { LogComparison } from './logComparison.ts'
+import { encodeRun } from './runFile.ts'
+import { faultyScenario } from '../testing/runs.ts'
 
 const header = encodeRun({ scenario: faultyScenario({ seed: 1 }), plan: [] })
 const legacyHeader = JSON.stringify({ ...JSON.parse(header), recoveryRevision: undefined })

@@ -1,7 +1,7 @@
 /** Compares the event log in a run file with the log of its replay, one line at a time. */
-import type { LogLine } from './eventLog'
-import { decodeRun, isLegacyRun } from './runFile'
-import type { Run } from './runFile'
+import type { LogLine } from './eventLog.ts'
+import { decodeRun, isLegacyRun } from './runFile.ts'
+import type { Run } from './runFile.ts'
 
 /** A log that ends this long before its replay is incomplete, since no node is idle for so long. */
 const MAX_QUIET_MS = 10_000

@@ -10,7 +10,7 @@ import type { ParsableMessage, Rejection } from '#node/network/ingress'
 import type { GossipName, Verified } from '#node/base/messages'
 import type { MessageOf } from '#core/encoding/wire'
 import type { Topic } from '#node/ports'
-import type { TrackedMessage } from './seenTable'
+import type { TrackedMessage } from './seenTable.ts'
 
 /**
  * Number of messages cached in addition to those in flight. It covers several heights of a room

@@ -13,8 +13,8 @@ import type { Transaction, ValidatorEntry } from '#core/schema'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
 import type { NodeContext } from '#node/base/nodeContext'
 import { weighValidators } from '#node/chain/composeCheckpoint'
-import { hasEffect } from './recordedStep'
-import type { RecordedEffects } from './recordedStep'
+import { hasEffect } from './recordedStep.ts'
+import type { RecordedEffects } from './recordedStep.ts'
 
 /** A group of agents (hex keys) that the authority may have left out of the new validator set. */
 export type Omission = (agent: string) => boolean

@@ -9,11 +9,11 @@ import { ABSTENTION_CALL } from '#core/schema'
 import type { Transaction } from '#core/schema'
 import type { Input } from '#node/base/messages'
 import { OVERDUE_SLOTS, POLL_MS, RecoveryCoordinator } from '#node/recovery/coordinator'
-import { findCheckpoint, findOutline, publishes } from './recordedCheckpoint'
-import type { Omission } from './recordedCheckpoint'
-import { hasEffect } from './recordedStep'
-import { forcedRestartId } from './recoveryReadAhead'
-import type { AnnotatedStep } from './recoveryReadAhead'
+import { findCheckpoint, findOutline, publishes } from './recordedCheckpoint.ts'
+import type { Omission } from './recordedCheckpoint.ts'
+import { hasEffect } from './recordedStep.ts'
+import { forcedRestartId } from './recoveryReadAhead.ts'
+import type { AnnotatedStep } from './recoveryReadAhead.ts'
 
 /** How many of the authority's decisions the replay has taken from the recording. */
 export interface Followed {

@@ -16,8 +16,8 @@ import { NodeRuntime } from '#node/runtime/nodeRuntime'
 import { Hub, TestClock } from '#node/testing/inMemoryPorts'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MemoryDatabase, MemoryStore } from '#platform/memoryStore'
-import { createRecorder, playBack } from './recording'
-import { SIM_EPOCH_MS } from './simGenesis'
+import { createRecorder, playBack } from './recording.ts'
+import { SIM_EPOCH_MS } from './simGenesis.ts'
 
 const settle = (): Promise<void> => new Promise(resolve => setImmediate(resolve))
 const fast = createNodeFastVerifier()

@@ -25,12 +25,12 @@ import type { NodeOptions } from '#node/full/nodeOptions'
 import type { Stored } from '#node/ports'
 import type { Opening } from '#node/full/opening'
 import { composeIntent } from '#node/transactions/payloads'
-import { EarlierRecording, firstDifference } from './earlierRecording'
-import type { EarlierReleaseReport } from './earlierRecording'
-import { fromPlain, hashOf, toPlain } from './recordedStep'
-import type { RecordedStep } from './recordedStep'
-import { RECOVERY_REVISION } from './recoveryRevision'
-import { wrongFileMessage } from './wrongFile'
+import { EarlierRecording, firstDifference } from './earlierRecording.ts'
+import type { EarlierReleaseReport } from './earlierRecording.ts'
+import { fromPlain, hashOf, toPlain } from './recordedStep.ts'
+import type { RecordedStep } from './recordedStep.ts'
+import { RECOVERY_REVISION } from './recoveryRevision.ts'
+import { wrongFileMessage } from './wrongFile.ts'
 
 /** Version of the recording format. */
 const VERSION = 2

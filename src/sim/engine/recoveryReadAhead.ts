@@ -6,8 +6,8 @@
 import { decodeAbstention } from '#core/consensus/abstentionRow'
 import type { AbstentionRange } from '#core/consensus/abstention'
 import type { VoteRow } from '#core/consensus/voteGuard'
-import { hasEffect, hashOf } from './recordedStep'
-import type { RecordedStep } from './recordedStep'
+import { hasEffect, hashOf } from './recordedStep.ts'
+import type { RecordedStep } from './recordedStep.ts'
 
 /** The most steps that can lie between a decision and the store's answer. It covers seconds of a busy class. */
 const READ_AHEAD_STEPS = 4096

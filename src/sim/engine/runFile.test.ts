@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { planFaults } from '../faults/faultPlan'
-import { MUTANTS } from '../checkers/mutants'
-import { decodeRun, encodeRun } from './runFile'
-import { createScenario } from './scenario'
-import type { Scenario } from './scenario'
+import { planFaults } from '../faults/faultPlan.ts'
+import { MUTANTS } from '../checkers/mutants.ts'
+import { decodeRun, encodeRun } from './runFile.ts'
+import { createScenario } from './scenario.ts'
+import type { Scenario } from './scenario.ts'
 
 const scenario = createScenario('standard', { seed: 7, nodes: 5, byzantine: 1, mutant: MUTANTS[0]! })
 const run = { scenario, plan: planFaults(scenario) }

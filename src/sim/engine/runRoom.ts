@@ -3,15 +3,15 @@
  * availability. Violations of the availability limits (L5–L8, see roomWatch.ts) are recorded and
  * the run continues, whereas any other violation ends it.
  */
-import type { RoomStats } from '../checkers/roomWatch'
-import type { Run } from './runFile'
-import type { RunFailure } from '../cli/shrink'
-import { SIM_EPOCH_MS, Simulation } from './simulation'
-import type { SimObserver, SimPlatform } from './simulation'
-import { Violation } from '../checkers/violation'
-import type { Invariant } from '../checkers/violation'
-import { NewcomerWatch } from '../checkers/newcomerWatch'
-import { LightArrivals } from '../workloads/lightArrivals'
+import type { RoomStats } from '../checkers/roomWatch.ts'
+import type { Run } from './runFile.ts'
+import type { RunFailure } from '../cli/shrink.ts'
+import { SIM_EPOCH_MS, Simulation } from './simulation.ts'
+import type { SimObserver, SimPlatform } from './simulation.ts'
+import { Violation } from '../checkers/violation.ts'
+import type { Invariant } from '../checkers/violation.ts'
+import { NewcomerWatch } from '../checkers/newcomerWatch.ts'
+import { LightArrivals } from '../workloads/lightArrivals.ts'
 
 /** A room counts as dead after this long without a new final block. */
 const DEAD_AFTER_MS = 300_000

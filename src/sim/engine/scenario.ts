@@ -17,7 +17,7 @@ import type { Personality } from '#core/opinions/personalities'
 import { featuresOf, RULES_VERSION } from '#core/state/version'
 import type { NodeOptions } from '#node/full/nodeOptions'
 import type { CommitBatch } from '#node/ports'
-import type { Invariant } from '../checkers/violation'
+import type { Invariant } from '../checkers/violation.ts'
 
 /**
  * The ways in which a Byzantine node alters the output of a real node:

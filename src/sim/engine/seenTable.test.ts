@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { GenerationMap } from '#core/generationMap'
-import { Random } from './random'
-import { SeenTable } from './seenTable'
+import { Random } from './random.ts'
+import { SeenTable } from './seenTable.ts'
 
 it('the shared table of seen messages behaves like a separate GenerationMap for each node, and clears a node’s entries when that node restarts', () => {
   const random = new Random(1)

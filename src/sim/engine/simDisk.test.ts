@@ -5,7 +5,7 @@ import type { StorageBackend, Step, Transaction } from '#node/storage/store/tran
 import { storeContract } from '#platform/contract/storeContract'
 import { deepCopy } from '#platform/deepCopy'
 import { newWriterId } from '#platform/writerId'
-import { SimDisk } from './simDisk'
+import { SimDisk } from './simDisk.ts'
 
 /**
  * Adapts the simulated disk to the storage backend interface. As in a real store, each write waits

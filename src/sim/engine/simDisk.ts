@@ -6,7 +6,7 @@
  */
 import { MemoryTables } from '#node/storage/store/memoryTables'
 import type { Changes, Step, Transaction } from '#node/storage/store/transaction'
-import type { Writes } from '../faults/faultPlan'
+import type { Writes } from '../faults/faultPlan.ts'
 
 /**
  * An unacknowledged write becomes durable this long after it completes, which models the kernel's

@@ -2,13 +2,13 @@
 import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
 import type { Effect, Input, Intent } from '#node/base/messages'
 import type { Feed } from '#node/ports'
-import type { Crowd } from '../adversaries/crowd'
-import type { Interrupt } from '../faults/faultInjector'
-import type { Scenario } from './scenario'
-import type { SimLinks } from './simLinks'
-import type { SimNetwork } from './simNetwork'
-import type { SimNode } from './simNode'
-import type { Delivery } from './simTransport'
+import type { Crowd } from '../adversaries/crowd.ts'
+import type { Interrupt } from '../faults/faultInjector.ts'
+import type { Scenario } from './scenario.ts'
+import type { SimLinks } from './simLinks.ts'
+import type { SimNetwork } from './simNetwork.ts'
+import type { SimNode } from './simNode.ts'
+import type { Delivery } from './simTransport.ts'
 
 export type SimEvent =
   | { kind: 'tick'; node: number; life: number }

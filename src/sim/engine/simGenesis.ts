@@ -11,9 +11,9 @@ import { assert } from '#core/result'
 import { featuresOf, FIRST_VERSION, RULES_VERSION, STATE_VERSION } from '#core/state/version'
 import type { ChainConfig, Genesis, Plot } from '#core/schema'
 import { foundersPlot } from '#node/production/foundersPlot'
-import type { Random } from './random'
-import { hasBacking, isAnchored, isWeighted } from './scenario'
-import type { Scenario } from './scenario'
+import type { Random } from './random.ts'
+import { hasBacking, isAnchored, isWeighted } from './scenario.ts'
+import type { Scenario } from './scenario.ts'
 
 /**
  * The genesis time and the start of virtual time, in ms since 1970. It is 2026-01-01, so that

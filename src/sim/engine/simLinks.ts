@@ -3,9 +3,9 @@
  * only to the servers.
  */
 import type { Input } from '#node/base/messages'
-import type { Scenario } from './scenario'
-import { serverCount } from './simNode'
-import type { SimNode } from './simNode'
+import type { Scenario } from './scenario.ts'
+import { serverCount } from './simNode.ts'
+import type { SimNode } from './simNode.ts'
 
 export const isRunningFollower = ({ feed, online, asleep }: SimNode): boolean => feed !== null && online && !asleep
 

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { SimClock } from './simClock'
-import { FAULT_FREE_CONDITIONS, LOST, SimNetwork } from './simNetwork'
-import { Random } from './random'
+import { SimClock } from './simClock.ts'
+import { FAULT_FREE_CONDITIONS, LOST, SimNetwork } from './simNetwork.ts'
+import { Random } from './random.ts'
 
 const network = (nodes = 4, latency: readonly [number, number] = [10, 50]) =>
   new SimNetwork(nodes, latency, new Random(1))

@@ -3,7 +3,7 @@
  * lost. It carries no data; the simulation schedules the delivery. Link state is stored in flat
  * arrays because it is read for every delivery.
  */
-import type { Random } from './random'
+import type { Random } from './random.ts'
 
 /** Faults that affect all links. The probabilities are per message, in permille. */
 export interface NetworkConditions {

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest'
 import type { VoteRow } from '#core/consensus/voteGuard'
 import { EMPTY_BATCH } from '#node/ports'
 import type { CommitBatch } from '#node/ports'
-import { WRITES } from '../faults/faultPlan'
-import { SimStore } from './simStore'
+import { WRITES } from '../faults/faultPlan.ts'
+import { SimStore } from './simStore.ts'
 
 const row = (height: number, hash: string, kind: VoteRow['kind'] = 'notarise'): VoteRow => ({
   kind,

@@ -38,9 +38,9 @@ import {
 } from '#node/storage/store/chainQueries'
 import { storeChunks } from '#node/storage/store/snapshots'
 import type { Step, Transaction } from '#node/storage/store/transaction'
-import { SimDisk } from './simDisk'
-import type { Written } from './simDisk'
-import type { Writes } from '../faults/faultPlan'
+import { SimDisk } from './simDisk.ts'
+import type { Written } from './simDisk.ts'
+import type { Writes } from '../faults/faultPlan.ts'
 
 /** Deliberate bugs that a mutant can enable in `SimStore`. */
 export interface StoreOptions {

@@ -5,12 +5,12 @@
 import { describe, expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import type { LogLine } from './eventLog'
-import { FAULT_KINDS, planFaults } from '../faults/faultPlan'
-import type { FaultKind } from '../faults/faultPlan'
-import { MODEL_VRF } from './modelVrf'
-import { SIM_EPOCH_MS, Simulation } from './simulation'
-import { faultFreeScenario, finalHeights, faultyScenario } from '../testing/runs'
+import type { LogLine } from './eventLog.ts'
+import { FAULT_KINDS, planFaults } from '../faults/faultPlan.ts'
+import type { FaultKind } from '../faults/faultPlan.ts'
+import { MODEL_VRF } from './modelVrf.ts'
+import { SIM_EPOCH_MS, Simulation } from './simulation.ts'
+import { faultFreeScenario, finalHeights, faultyScenario } from '../testing/runs.ts'
 
 const fast = createNodeFastVerifier()
 const platform = { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF }

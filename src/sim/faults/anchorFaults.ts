@@ -1,9 +1,9 @@
 /** Plans what the room mix and the hall mix add for an anchored room (R23): free keys, stops of the server and splits. */
-import { CROWD_TACTICS } from '../adversaries/crowd'
-import { Random, streams } from '../engine/random'
-import { isAnchored } from '../engine/scenario'
-import type { Scenario } from '../engine/scenario'
-import type { Fault } from './faultPlan'
+import { CROWD_TACTICS } from '../adversaries/crowd.ts'
+import { Random, streams } from '../engine/random.ts'
+import { isAnchored } from '../engine/scenario.ts'
+import type { Scenario } from '../engine/scenario.ts'
+import type { Fault } from './faultPlan.ts'
 
 /** A server that has returned listens to its validators for about this long before it may recover. */
 const RETURN_MS = 15_000

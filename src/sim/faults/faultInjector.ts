@@ -2,9 +2,9 @@
  * Executes a fault plan by applying each event when it begins and undoing it when it ends. No fault
  * remains active after the plan's last event has ended.
  */
-import type { Fault, FaultPlan, Writes } from './faultPlan'
-import { FAULT_FREE_CONDITIONS } from '../engine/simNetwork'
-import type { SimNetwork, NetworkConditions } from '../engine/simNetwork'
+import type { Fault, FaultPlan, Writes } from './faultPlan.ts'
+import { FAULT_FREE_CONDITIONS } from '../engine/simNetwork.ts'
+import type { SimNetwork, NetworkConditions } from '../engine/simNetwork.ts'
 
 export type CrowdFault = Extract<Fault, { kind: 'crowd' }>
 export type Interrupt = Extract<Fault, { kind: 'interrupt' }>

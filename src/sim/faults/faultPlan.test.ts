@@ -1,9 +1,9 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { checkPlan, describeFault, FAULT_KINDS, planFaults } from './faultPlan'
-import type { Fault } from './faultPlan'
-import { FAULT_FREE, STANDARD, createScenario } from '../engine/scenario'
-import type { Scenario } from '../engine/scenario'
+import { checkPlan, describeFault, FAULT_KINDS, planFaults } from './faultPlan.ts'
+import type { Fault } from './faultPlan.ts'
+import { FAULT_FREE, STANDARD, createScenario } from '../engine/scenario.ts'
+import type { Scenario } from '../engine/scenario.ts'
 
 const scenario = (change: Partial<Scenario> & { seed: number }): Scenario =>
   createScenario('standard', {

@@ -3,11 +3,11 @@
  * run can therefore be shrunk by removing events, and the remaining ones can be read, saved to a
  * file and replayed.
  */
-import { CROWD_TACTICS } from '../adversaries/crowd'
-import type { CrowdTactic } from '../adversaries/crowd'
-import { Random, streams } from '../engine/random'
-import type { AdversaryKind, Scenario } from '../engine/scenario'
-import { ALL_ADVERSARY_KINDS } from '../engine/scenario'
+import { CROWD_TACTICS } from '../adversaries/crowd.ts'
+import type { CrowdTactic } from '../adversaries/crowd.ts'
+import { Random, streams } from '../engine/random.ts'
+import type { AdversaryKind, Scenario } from '../engine/scenario.ts'
+import { ALL_ADVERSARY_KINDS } from '../engine/scenario.ts'
 
 /**
  * Which recent writes survive a crash. `kept` preserves all writes, even those in progress, `torn`

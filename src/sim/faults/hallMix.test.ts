@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { decodeRun, encodeRun } from '../engine/runFile'
-import { hallRun } from '../testing/halls'
-import { range } from '../testing/defaultRoom'
+import { decodeRun, encodeRun } from '../engine/runFile.ts'
+import { hallRun } from '../testing/halls.ts'
+import { range } from '../testing/defaultRoom.ts'
 
 describe('the hall mix', () => {
   const small = range(1, 60).map(seed => hallRun({ seed }))

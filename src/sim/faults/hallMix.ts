@@ -6,16 +6,16 @@
  */
 import { MEMBERSHIP_SPACE } from '#core/consensus/validatorSet'
 import { DEFAULT_COMMITTEE_SIZE } from '#core/limits'
-import { Random, streams } from '../engine/random'
-import type { Run } from '../engine/runFile'
-import { STANDARD, createScenario } from '../engine/scenario'
-import { isFounder } from '../engine/simGenesis'
-import { byzantineCountOf, planCrowd, planServerStops, recoveryOf } from './anchorFaults'
-import { planAdversaries, planOperatorRestarts, WRITES } from './faultPlan'
-import type { Fault } from './faultPlan'
-import { planAnyLock, planGlances } from './phoneLocks'
-import { closeLinksDuring, FAULTY_SHARE, GOODBYE_MS, MIN_SETTLE_MS, OPERATOR_MS } from './roomMix'
-import type { RoomMixOptions } from './roomMix'
+import { Random, streams } from '../engine/random.ts'
+import type { Run } from '../engine/runFile.ts'
+import { STANDARD, createScenario } from '../engine/scenario.ts'
+import { isFounder } from '../engine/simGenesis.ts'
+import { byzantineCountOf, planCrowd, planServerStops, recoveryOf } from './anchorFaults.ts'
+import { planAdversaries, planOperatorRestarts, WRITES } from './faultPlan.ts'
+import type { Fault } from './faultPlan.ts'
+import { planAnyLock, planGlances } from './phoneLocks.ts'
+import { closeLinksDuring, FAULTY_SHARE, GOODBYE_MS, MIN_SETTLE_MS, OPERATOR_MS } from './roomMix.ts'
+import type { RoomMixOptions } from './roomMix.ts'
 
 type Range = readonly [number, number]
 

@@ -3,17 +3,17 @@
  * question and now and then alone, and their screens lock soon after the last touch. Most of the
  * room is therefore asleep most of the time, and it fills and empties within seconds.
  */
-import { Random, streams } from '../engine/random'
-import type { Run } from '../engine/runFile'
-import { STANDARD, createScenario } from '../engine/scenario'
-import type { Scenario } from '../engine/scenario'
-import { WRITES } from './faultPlan'
-import type { Fault } from './faultPlan'
-import { PAUSE_LIMIT_MS } from './hallMix'
-import type { HallMixOptions } from './hallMix'
-import { HIDDEN_RUN_MS, planAnyLock, planLock } from './phoneLocks'
-import type { Lock } from './phoneLocks'
-import { closeLinksDuring, FAULTY_SHARE, MIN_SETTLE_MS } from './roomMix'
+import { Random, streams } from '../engine/random.ts'
+import type { Run } from '../engine/runFile.ts'
+import { STANDARD, createScenario } from '../engine/scenario.ts'
+import type { Scenario } from '../engine/scenario.ts'
+import { WRITES } from './faultPlan.ts'
+import type { Fault } from './faultPlan.ts'
+import { PAUSE_LIMIT_MS } from './hallMix.ts'
+import type { HallMixOptions } from './hallMix.ts'
+import { HIDDEN_RUN_MS, planAnyLock, planLock } from './phoneLocks.ts'
+import type { Lock } from './phoneLocks.ts'
+import { closeLinksDuring, FAULTY_SHARE, MIN_SETTLE_MS } from './roomMix.ts'
 
 type Range = readonly [number, number]
 

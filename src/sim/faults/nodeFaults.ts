@@ -3,18 +3,18 @@
  * and closed links. `FaultInjector` decides when the planned ones happen.
  */
 import type { Feed } from '#node/ports'
-import { Crowd } from '../adversaries/crowd'
-import type { RunMonitor } from '../checkers/runMonitor'
-import { violationFromError } from '../checkers/violation'
-import type { EventQueue } from '../engine/eventQueue'
-import { Random, streams } from '../engine/random'
-import type { SimEvent, SimHost, PassInput } from '../engine/simEvent'
-import { SIM_EPOCH_MS } from '../engine/simGenesis'
-import type { SimNetwork } from '../engine/simNetwork'
-import { awake, createNode, needsReopenedHeights, pauseOf, reopen } from '../engine/simNode'
-import type { SimEnvironment, SimNode } from '../engine/simNode'
-import type { CrowdFault, FaultTarget, Interrupt } from './faultInjector'
-import type { Writes } from './faultPlan'
+import { Crowd } from '../adversaries/crowd.ts'
+import type { RunMonitor } from '../checkers/runMonitor.ts'
+import { violationFromError } from '../checkers/violation.ts'
+import type { EventQueue } from '../engine/eventQueue.ts'
+import { Random, streams } from '../engine/random.ts'
+import type { SimEvent, SimHost, PassInput } from '../engine/simEvent.ts'
+import { SIM_EPOCH_MS } from '../engine/simGenesis.ts'
+import type { SimNetwork } from '../engine/simNetwork.ts'
+import { awake, createNode, needsReopenedHeights, pauseOf, reopen } from '../engine/simNode.ts'
+import type { SimEnvironment, SimNode } from '../engine/simNode.ts'
+import type { CrowdFault, FaultTarget, Interrupt } from './faultInjector.ts'
+import type { Writes } from './faultPlan.ts'
 
 /** Time until a node learns that a peer has connected or disconnected. */
 const LINK_DELAY_MS = 20

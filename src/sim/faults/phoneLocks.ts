@@ -1,6 +1,6 @@
 /** Plans what happens to a phone's node while the screen is locked or shows another app. */
-import type { Random } from '../engine/random'
-import type { Fault } from './faultPlan'
+import type { Random } from '../engine/random.ts'
+import type { Fault } from './faultPlan.ts'
 
 export interface Lock {
   node: number

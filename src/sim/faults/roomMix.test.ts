@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { MEMBERSHIP_INVITED } from '#core/consensus/validatorSet'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { roomMixRun } from './roomMix'
-import { decodeRun, encodeRun } from '../engine/runFile'
-import { STANDARD } from '../engine/scenario'
-import { Simulation } from '../engine/simulation'
-import { defaultRoom, range } from '../testing/defaultRoom'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { roomMixRun } from './roomMix.ts'
+import { decodeRun, encodeRun } from '../engine/runFile.ts'
+import { STANDARD } from '../engine/scenario.ts'
+import { Simulation } from '../engine/simulation.ts'
+import { defaultRoom, range } from '../testing/defaultRoom.ts'
 
 const options = {
   family: 'midnight',

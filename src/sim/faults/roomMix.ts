@@ -4,14 +4,14 @@
  * keep it safe against any number of Byzantine nodes. Without an anchor, a room with Byzantine nodes is
  * invitation-only, so that they start below a third.
  */
-import { byzantineCountOf, planCrowd, planServerStops, recoveryOf } from './anchorFaults'
-import { planOperatorRestarts, planAdversaries, WRITES } from './faultPlan'
-import type { Fault } from './faultPlan'
-import { planAnyLock, planGlances } from './phoneLocks'
-import { Random, streams } from '../engine/random'
-import type { Run } from '../engine/runFile'
-import { STANDARD, createScenario } from '../engine/scenario'
-import type { Scenario } from '../engine/scenario'
+import { byzantineCountOf, planCrowd, planServerStops, recoveryOf } from './anchorFaults.ts'
+import { planOperatorRestarts, planAdversaries, WRITES } from './faultPlan.ts'
+import type { Fault } from './faultPlan.ts'
+import { planAnyLock, planGlances } from './phoneLocks.ts'
+import { Random, streams } from '../engine/random.ts'
+import type { Run } from '../engine/runFile.ts'
+import { STANDARD, createScenario } from '../engine/scenario.ts'
+import type { Scenario } from '../engine/scenario.ts'
 
 type Range = readonly [number, number]
 

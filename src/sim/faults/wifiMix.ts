@@ -2,13 +2,13 @@
  * Plans a class on bad Wi-Fi. Every message takes 200 to 1,500 ms, each phone's radio stalls about once a minute, a
  * third of the phones are blocked half of the time, and so is the server. Nobody leaves.
  */
-import { Random, streams } from '../engine/random'
-import type { Run } from '../engine/runFile'
-import type { Scenario } from '../engine/scenario'
-import type { Fault } from './faultPlan'
-import type { HallMixOptions } from './hallMix'
-import { lectureScenario } from './lectureMix'
-import { FAULTY_SHARE } from './roomMix'
+import { Random, streams } from '../engine/random.ts'
+import type { Run } from '../engine/runFile.ts'
+import type { Scenario } from '../engine/scenario.ts'
+import type { Fault } from './faultPlan.ts'
+import type { HallMixOptions } from './hallMix.ts'
+import { lectureScenario } from './lectureMix.ts'
+import { FAULTY_SHARE } from './roomMix.ts'
 
 type Range = readonly [number, number]
 

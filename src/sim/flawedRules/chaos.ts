@@ -8,10 +8,10 @@ import { RankedRounds } from '#core/consensus/rankedRounds'
 import { equalBytes } from '#core/encoding/bytes'
 import { ok } from '#core/result'
 import type { WorldState } from '#core/state/worldState'
-import { defineFlawedRule } from './flawedRule'
-import { useBaseFamily, startTrial } from './trial'
-import type { TrialRoom } from './trial'
-import type { RoundsArguments } from './flawedRounds'
+import { defineFlawedRule } from './flawedRule.ts'
+import { useBaseFamily, startTrial } from './trial.ts'
+import type { TrialRoom } from './trial.ts'
+import type { RoundsArguments } from './flawedRounds.ts'
 
 /** The index of the Byzantine node, which pays itself an inflated block reward. */
 const ADVERSARY = 3

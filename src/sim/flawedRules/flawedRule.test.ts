@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from 'vitest'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { FLAWED_RULES } from './index'
-import { formatOutcome } from './report'
+import { FLAWED_RULES } from './index.ts'
+import { formatOutcome } from './report.ts'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, trustOwn: true }
 

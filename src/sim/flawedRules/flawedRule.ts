@@ -4,7 +4,7 @@
  * its sound replacement. Flawed rules exist only in the simulator, and code that runs on a live
  * network must never import them.
  */
-import type { Simulation, SimObserver, SimPlatform } from '../engine/simulation'
+import type { Simulation, SimObserver, SimPlatform } from '../engine/simulation.ts'
 
 /**
  * Called whenever the trial of a rule is about to start a simulation.

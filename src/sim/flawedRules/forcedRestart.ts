@@ -2,8 +2,8 @@
  * A flawed way to change the validator set: the authority treats a timeout as proof that the
  * missing validators have left. It runs the real forced restart (`--anchor-after`).
  */
-import { defineFlawedRule } from './flawedRule'
-import { startTrial, useBaseFamily } from './trial'
+import { defineFlawedRule } from './flawedRule.ts'
+import { startTrial, useBaseFamily } from './trial.ts'
 
 /** When the authority and one other node are cut off from the remaining five, in virtual ms. */
 const PARTITION_AT_MS = 4500

@@ -11,7 +11,7 @@ import type { ConsensusAction } from '#core/consensus/rankedRounds'
 import type { Signer } from '#core/crypto/ed25519'
 import type { Turn } from '#core/families/family'
 import type { Header } from '#core/schema'
-import type { RoundsArguments } from './flawedRounds'
+import type { RoundsArguments } from './flawedRounds.ts'
 
 /**
  * Returns the real rounds with one grinding node. Use it only in runs without transactions, because

@@ -1,6 +1,6 @@
 /** All flawed rules, in the order of the table in docs/reference/flawed-rules.md. */
-import type { FlawedRule } from './flawedRule'
-import { approvesInvalid, unlimitedVeto } from './chaos'
+import type { FlawedRule } from './flawedRule.ts'
+import { approvesInvalid, unlimitedVeto } from './chaos.ts'
 import {
   leaderOnly,
   lowestBlockHash,
@@ -8,11 +8,11 @@ import {
   receivedVotesOnly,
   revoteWithoutLock,
   tallyAllHashes
-} from './midnight'
-import { forcedRestart } from './forcedRestart'
-import { votesNotPersisted } from './votesNotPersisted'
-import { challengeIsBlockHash, challengeOnlyFromBlocks, plotNotBound } from './spacetime'
-import { heightTriedOnce, localPool, rerollsWithReplacement, slotFromNotice } from './vision'
+} from './midnight.ts'
+import { forcedRestart } from './forcedRestart.ts'
+import { votesNotPersisted } from './votesNotPersisted.ts'
+import { challengeIsBlockHash, challengeOnlyFromBlocks, plotNotBound } from './spacetime.ts'
+import { heightTriedOnce, localPool, rerollsWithReplacement, slotFromNotice } from './vision.ts'
 
 export const FLAWED_RULES: readonly FlawedRule[] = [
   ownBlockOnly,

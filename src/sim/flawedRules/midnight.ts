@@ -16,10 +16,10 @@ import { VOTE_FINALISE } from '#core/schema'
 import { blockHash, networkIdOf } from '#core/crypto/signing'
 import { memo } from '#core/memo'
 import { isQuorum } from '#core/state/worldState'
-import { defineFlawedRule, positionOf } from './flawedRule'
-import { grindingRounds } from './grinding'
-import { useBaseFamily, startTrial } from './trial'
-import { rankByTicket, plainFamily, rankSeedOf } from './plainFamily'
+import { defineFlawedRule, positionOf } from './flawedRule.ts'
+import { grindingRounds } from './grinding.ts'
+import { useBaseFamily, startTrial } from './trial.ts'
+import { rankByTicket, plainFamily, rankSeedOf } from './plainFamily.ts'
 import {
   declareFinal,
   leadingBlock,
@@ -28,8 +28,8 @@ import {
   SingleVoteRounds,
   votersAt,
   weightOf
-} from './flawedRounds'
-import type { RoundsArguments } from './flawedRounds'
+} from './flawedRounds.ts'
+import type { RoundsArguments } from './flawedRounds.ts'
 
 /**
  * Rounds in which a node approves only its own block, and only while that block is the best one.

@@ -1,5 +1,5 @@
 /** Formats the results of flawed rules for the terminal and for docs/reference/flawed-rules.md. */
-import type { FlawedRule, Measure, Outcome } from './flawedRule'
+import type { FlawedRule, Measure, Outcome } from './flawedRule.ts'
 
 function formatMeasurement(value: number | undefined, { unit }: Measure): string {
   if (value === undefined) return '?'

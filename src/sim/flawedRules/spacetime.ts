@@ -12,11 +12,11 @@ import { fail } from '#core/result'
 import { Header } from '#core/schema'
 import type { ChainConfig, Genesis } from '#core/schema'
 import type { WorldState } from '#core/state/worldState'
-import { defineFlawedRule, positionOf } from './flawedRule'
-import { grindingRounds } from './grinding'
-import { startTrial } from './trial'
-import type { TrialRoom } from './trial'
-import { parallelFamily, plainFamily, rankSeedOf } from './plainFamily'
+import { defineFlawedRule, positionOf } from './flawedRule.ts'
+import { grindingRounds } from './grinding.ts'
+import { startTrial } from './trial.ts'
+import type { TrialRoom } from './trial.ts'
+import { parallelFamily, plainFamily, rankSeedOf } from './plainFamily.ts'
 
 /**
  * The number of entries (leaves) in each proof-of-space plot. Plots are tiny here, because every

@@ -12,12 +12,12 @@ import type { Family, Turn } from '#core/families/family'
 import { fail } from '#core/result'
 import type { ChainConfig, Genesis } from '#core/schema'
 import type { WorldState } from '#core/state/worldState'
-import type { SimPlatform } from '../engine/simulation'
-import { defineFlawedRule } from './flawedRule'
-import { startTrial, percent } from './trial'
-import type { TrialRoom } from './trial'
-import { drawUint32, plainFamily, rankSeedOf } from './plainFamily'
-import type { RoundsArguments } from './flawedRounds'
+import type { SimPlatform } from '../engine/simulation.ts'
+import { defineFlawedRule } from './flawedRule.ts'
+import { startTrial, percent } from './trial.ts'
+import type { TrialRoom } from './trial.ts'
+import { drawUint32, plainFamily, rankSeedOf } from './plainFamily.ts'
+import type { RoundsArguments } from './flawedRounds.ts'
 
 /** The number of proposers drawn per height: the winner and six backups. */
 const DRAWS = 7

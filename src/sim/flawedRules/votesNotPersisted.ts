@@ -1,10 +1,10 @@
 /**
  * A flawed rule: a node keeps its vote records only in memory.
  */
-import type { Fault, FaultPlan } from '../faults/faultPlan'
-import { defineFlawedRule } from './flawedRule'
-import { startTrial } from './trial'
-import { plainFamily } from './plainFamily'
+import type { Fault, FaultPlan } from '../faults/faultPlan.ts'
+import { defineFlawedRule } from './flawedRule.ts'
+import { startTrial } from './trial.ts'
+import { plainFamily } from './plainFamily.ts'
 
 /**
  * The virtual duration of the run. `INTERVAL_MS`, the block interval, is long enough for the first

@@ -13,10 +13,10 @@ import type { ChainConfig, Genesis, Header } from '#core/schema'
 import { blockHash } from '#core/crypto/signing'
 import type { WorldState } from '#core/state/worldState'
 import type { ScriptRun, ScriptView } from '#agent/script/view'
-import { rankByTicket, plainFamily, rankSeedOf } from '../flawedRules/plainFamily'
-import type { SharedMessage } from '../engine/messagePool'
-import { describeMessage } from './labInterceptor'
-import type { Tampering } from './labInterceptor'
+import { rankByTicket, plainFamily, rankSeedOf } from '../flawedRules/plainFamily.ts'
+import type { SharedMessage } from '../engine/messagePool.ts'
+import { describeMessage } from './labInterceptor.ts'
+import type { Tampering } from './labInterceptor.ts'
 
 /** Runs one call of a script synchronously. */
 export interface RulesSandbox {

@@ -5,9 +5,9 @@ import { VerificationCache } from '#core/crypto/verificationCache'
 import { FAMILIES } from '#core/families/registry'
 import { featuresOf, RULES_VERSION } from '#core/state/version'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { labModesOf } from './labModes'
-import { LabRunManager } from './labRunManager'
-import { LabRun, scenarioOfScript } from './labRun'
+import { labModesOf } from './labModes.ts'
+import { LabRunManager } from './labRunManager.ts'
+import { LabRun, scenarioOfScript } from './labRun.ts'
 
 const fast = createNodeFastVerifier()
 const platform = () => ({ fastVerify: fast, cache: new VerificationCache() })

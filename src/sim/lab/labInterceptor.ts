@@ -7,9 +7,9 @@ import { LAB_MESSAGE_KINDS } from '#shared/lab/lab'
 import type { LabAction, LabMessageKind, LabMessageId } from '#shared/lab/lab'
 import { VOTE_FINALISE } from '#core/schema'
 import type { ReplyName } from '#node/base/messages'
-import type { MessageInterceptor, Interception } from '../engine/simTransport'
-import { Random, streams } from '../engine/random'
-import type { SharedMessage } from '../engine/messagePool'
+import type { MessageInterceptor, Interception } from '../engine/simTransport.ts'
+import { Random, streams } from '../engine/random.ts'
+import type { SharedMessage } from '../engine/messagePool.ts'
 
 /**
  * The number of recent heights for which the interceptor counts how often each message was sent on

@@ -6,9 +6,9 @@ import { FATES, LAB_MESSAGE_KINDS, TRACE_EVENT_KINDS } from '#shared/lab/lab'
 import type { Fate, LabBlock, LabFetch, LabPiece, TraceEventColumns, MessageColumns } from '#shared/lab/lab'
 import { toHex } from '#core/encoding/bytes'
 import { blockHash } from '#core/crypto/signing'
-import { LOST } from '../engine/simNetwork'
-import type { SharedMessage } from '../engine/messagePool'
-import type { SentMessage } from './labInterceptor'
+import { LOST } from '../engine/simNetwork.ts'
+import type { SharedMessage } from '../engine/messagePool.ts'
+import type { SentMessage } from './labInterceptor.ts'
 
 /** Placeholder details for a block that is referenced before it has been announced. */
 const UNANNOUNCED = { proposer: 0, rank: 0 }

@@ -2,12 +2,12 @@
 import { MAX_CUSTOM_RULES_LENGTH } from '#shared/lab/lab'
 import type { LabPiece, LabRoom, LabScript, CustomRules } from '#shared/lab/lab'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
-import type { SimPlatform } from '../engine/simulation'
+import type { SimPlatform } from '../engine/simulation.ts'
 import { fail } from '#core/result'
 import type { Result as CoreResult } from '#core/result'
-import { CustomRulesRunner } from './customRules'
-import type { RulesSandbox } from './customRules'
-import { LabRun, scenarioOfScript } from './labRun'
+import { CustomRulesRunner } from './customRules.ts'
+import type { RulesSandbox } from './customRules.ts'
+import { LabRun, scenarioOfScript } from './labRun.ts'
 
 /**
  * Maximum number of open lab runs. It is enough for four runs side by side, plus the version of

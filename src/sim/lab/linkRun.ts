@@ -2,11 +2,11 @@
 import { FATES, LAB_MESSAGE_KINDS, TRACE_EVENT_KINDS, digestHorizonMs } from '#shared/lab/lab'
 import type { LabPiece } from '#shared/lab/lab'
 import { isCutShort, parseLabLink, scriptWithCastNames } from '#shared/lab/labLink'
-import type { SimPlatform } from '../engine/simulation'
-import { describeChainLink } from '../longestChain/describeChainLink'
-import { CustomRulesRunner } from './customRules'
-import type { RulesSandbox } from './customRules'
-import { LabRun, scenarioOfScript } from './labRun'
+import type { SimPlatform } from '../engine/simulation.ts'
+import { describeChainLink } from '../longestChain/describeChainLink.ts'
+import { CustomRulesRunner } from './customRules.ts'
+import type { RulesSandbox } from './customRules.ts'
+import { LabRun, scenarioOfScript } from './labRun.ts'
 
 /**
  * @param link A lab URL, or only its query string.

@@ -4,10 +4,10 @@ import { PIECE_MS, digestHorizonMs } from '#shared/lab/lab'
 import { parseLabLink } from '#shared/lab/labLink'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { openSandbox } from '#platform/sandbox/quickjs'
-import { randomLabLink } from '../testing/labLinks'
-import type { SimPlatform } from '../engine/simulation'
-import { LabRunManager } from './labRunManager'
-import { describeLinkedRun } from './linkRun'
+import { randomLabLink } from '../testing/labLinks.ts'
+import type { SimPlatform } from '../engine/simulation.ts'
+import { LabRunManager } from './labRunManager.ts'
+import { describeLinkedRun } from './linkRun.ts'
 
 const SEEDS = Array.from({ length: 100 }, (_, i) => i + 1)
 

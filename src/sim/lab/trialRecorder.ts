@@ -3,11 +3,11 @@
  * so the trial keeps its own randomness and no message is intercepted.
  */
 import type { LabViolation, LabPiece, LabRoom } from '#shared/lab/lab'
-import type { SimObserver, Simulation } from '../engine/simulation'
-import { LOST } from '../engine/simNetwork'
-import { SIM_EPOCH_MS } from '../engine/simGenesis'
-import { describeMessage } from './labInterceptor'
-import { LabRecorder } from './labRecorder'
+import type { SimObserver, Simulation } from '../engine/simulation.ts'
+import { LOST } from '../engine/simNetwork.ts'
+import { SIM_EPOCH_MS } from '../engine/simGenesis.ts'
+import { describeMessage } from './labInterceptor.ts'
+import { LabRecorder } from './labRecorder.ts'
 
 /**
  * The highest number that distinguishes repeats of the same message. The number is stored in one

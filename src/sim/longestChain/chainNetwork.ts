@@ -6,9 +6,9 @@
 import type { Fate, LabAction } from '#shared/lab/lab'
 import { affectsLongestChain } from '#shared/lab/longestChain'
 import type { ChainMessage, ChainScript } from '#shared/lab/longestChain'
-import { Random, streams } from '../engine/random'
-import { SimNetwork } from '../engine/simNetwork'
-import { keyOf, randomForLink, randomForMessage } from '../lab/labInterceptor'
+import { Random, streams } from '../engine/random.ts'
+import { SimNetwork } from '../engine/simNetwork.ts'
+import { keyOf, randomForLink, randomForMessage } from '../lab/labInterceptor.ts'
 
 type MessageFault = Extract<LabAction, { message: unknown }>
 type TimedFault = Exclude<LabAction, MessageFault>

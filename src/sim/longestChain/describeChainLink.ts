@@ -1,7 +1,7 @@
 /** Plays the run that a longest-chain link encodes and describes it for the terminal. */
 import { chainHorizonMs, confirmations } from '#shared/lab/longestChain'
 import { parseChainLink } from '#shared/lab/longestChainLink'
-import { traceLongestChain } from './traceLongestChain'
+import { traceLongestChain } from './traceLongestChain.ts'
 
 /** @returns the lines to print, or a single error message if the link is invalid */
 export function describeChainLink(query: string): string[] | string {

@@ -3,7 +3,7 @@
  * gaps are exponential and each winner is drawn in proportion to hash power. The schedule depends
  * only on the seed, the interval and the hash power, so a fault never changes any node's luck.
  */
-import { Random, streams } from '../engine/random'
+import { Random, streams } from '../engine/random.ts'
 
 /** The number of values that `Random.uint32` can return. */
 const UINT32_RANGE = 0x1_0000_0000

@@ -3,8 +3,8 @@ import type { ApiResult } from '#shared/apiResult'
 import { DEFAULT_PACE_MS, MAX_PACE_MS } from '#shared/lab/lab'
 import { MAX_CHAIN_INTERVALS, MAX_HASH_POWER, MIN_CHAIN_PACE_MS } from '#shared/lab/longestChain'
 import type { ChainScript, ChainTrace } from '#shared/lab/longestChain'
-import { isIntegerInRange, validateNetwork } from '../lab/labRun'
-import { ChainRun } from './chainRun'
+import { isIntegerInRange, validateNetwork } from '../lab/labRun.ts'
+import { ChainRun } from './chainRun.ts'
 
 /** @returns the reason why the run is invalid, or null if it is valid */
 function validate(script: ChainScript, until: number): string | null {

@@ -3,7 +3,7 @@ import { MAP_SIZE, nearestSquare } from '#agent/script/tasteMap'
 import type { Square } from '#agent/script/tasteMap'
 import type { ListenerTurn } from '#shared/match/match'
 import { CROWD_MARGIN, CROWD_SPEED, CROWD_SPREAD, crowdsFor, listenersFor } from '#shared/match/rules'
-import { Random, streams } from '../engine/random'
+import { Random, streams } from '../engine/random.ts'
 
 type Point = [x: number, y: number]
 

@@ -9,11 +9,11 @@ import { assert } from '#core/result'
 import { personalityOf } from '#core/opinions/personalities'
 import type { Personality } from '#core/opinions/personalities'
 import type { ScriptRunner } from '#node/ports'
-import { Random, streams } from '../engine/random'
-import type { TurnFacts, Viewer } from './matchViews'
-import { involves, partnerIn } from './pacts'
-import { presetMove } from './presetPlayer'
-import { ScriptPlayer } from './scriptPlayer'
+import { Random, streams } from '../engine/random.ts'
+import type { TurnFacts, Viewer } from './matchViews.ts'
+import { involves, partnerIn } from './pacts.ts'
+import { presetMove } from './presetPlayer.ts'
+import { ScriptPlayer } from './scriptPlayer.ts'
 
 export class Entry implements Viewer {
   readonly config: ProducerConfig

@@ -6,7 +6,7 @@ import { formatMatchFile, parseMatchFile } from '#shared/match/matchFile'
 import { matchRecords, rankMatch } from '#shared/match/matchRanking'
 import { houseEntrant, runMatch } from '#shared/match/runMatch'
 import { openScriptsInProcess } from '#platform/sandbox/testing/inProcess'
-import { Match, playSeed } from './match'
+import { Match, playSeed } from './match.ts'
 
 const readAgent = file => readFileSync(new URL(`../../../public/agents/${file}`, import.meta.url), 'utf8')
 const house = name => houseEntrant(name, readAgent(`${name}.js`))

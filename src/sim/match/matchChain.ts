@@ -27,7 +27,7 @@ import type { WorldState } from '#core/state/worldState'
 import { checkTransaction } from '#core/transactions/dispatcher'
 import { signMarkedRegistration } from '#core/transactions/lightRegistration'
 import { parseIntent } from '#node/intents/intents'
-import { MODEL_VRF } from '../engine/modelVrf'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
 
 const NO_SIGNATURE = new Uint8Array(64)
 /** More blocks than a match has, because nobody joins, leaves or sends a heartbeat. */

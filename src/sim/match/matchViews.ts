@@ -9,9 +9,9 @@ import type { Personality } from '#core/opinions/personalities'
 import { cachedRelationsOf, influenceOf, trustAsOf } from '#core/state/trust'
 import { personalityOfRecord } from '#node/queries/personality'
 import { scriptViews } from '#node/views/sharedScriptView'
-import type { MatchChain } from './matchChain'
-import { involves, partnerIn } from './pacts'
-import type { Pact } from './pacts'
+import type { MatchChain } from './matchChain.ts'
+import { involves, partnerIn } from './pacts.ts'
+import type { Pact } from './pacts.ts'
 
 const EMPTY_MEMPOOL = { count: 0, bytes: 0, fees: 0, best: [] }
 

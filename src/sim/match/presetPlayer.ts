@@ -4,7 +4,7 @@ import type { SocialDecision } from '#agent/script/decision'
 import { MAP_SIZE, nearestSquare } from '#agent/script/tasteMap'
 import type { Square } from '#agent/script/tasteMap'
 import type { ScriptMatch } from '#agent/script/view'
-import type { Random } from '../engine/random'
+import type { Random } from '../engine/random.ts'
 
 type Entry = ScriptMatch['entries'][number]
 

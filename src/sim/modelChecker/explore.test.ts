@@ -1,8 +1,8 @@
 /** @module-tag slow */
 import { describe, expect, it } from 'vitest'
-import { explore } from './explore'
-import type { ExploreReport } from './explore'
-import { EXPLORE_MUTANTS, ONE_CRASH, ONE_HEIGHT, ONE_HEIGHT_WITH_TASTES, twoHeights } from './exploreCases'
+import { explore } from './explore.ts'
+import type { ExploreReport } from './explore.ts'
+import { EXPLORE_MUTANTS, ONE_CRASH, ONE_HEIGHT, ONE_HEIGHT_WITH_TASTES, twoHeights } from './exploreCases.ts'
 
 const expectNoViolation = (report: ExploreReport) => {
   expect(report.violation).toBeNull()

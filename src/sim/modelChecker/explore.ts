@@ -17,8 +17,8 @@
 import { toHex } from '#core/encoding/bytes'
 import { assert } from '#core/result'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
-import { ADVERSARY, popcount, QUORUM, Replica, REPLICA_COUNT, SLOT_MS, START_MS, ModelContext } from './replica'
-import type { ReplicaRules, Step } from './replica'
+import { ADVERSARY, popcount, QUORUM, Replica, REPLICA_COUNT, SLOT_MS, START_MS, ModelContext } from './replica.ts'
+import type { ReplicaRules, Step } from './replica.ts'
 
 export interface ExploreOptions {
   /** Deliberate changes to the consensus rules. If omitted, the real rules apply. */

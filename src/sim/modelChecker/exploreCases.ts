@@ -7,9 +7,9 @@ import { certificateOf } from '#core/consensus/certificates'
 import { RankedRounds } from '#core/consensus/rankedRounds'
 import { VOTE_FINALISE } from '#core/schema'
 import type { Vote } from '#core/schema'
-import type { CheckedInvariant, ExploreOptions } from './explore'
-import { QUORUM } from './replica'
-import { MUTANTS } from '../checkers/mutants'
+import type { CheckedInvariant, ExploreOptions } from './explore.ts'
+import { QUORUM } from './replica.ts'
+import { MUTANTS } from '../checkers/mutants.ts'
 
 const NO_LIMIT = {
   /** This step limit is never reached, because the other bounds end every schedule sooner. */

@@ -28,9 +28,9 @@ import { blockHash, networkIdOf, signTransaction } from '#core/crypto/signing'
 import { TX_HEARTBEAT } from '#core/transactions/dispatcher'
 import { StateIndex } from '#core/state/worldState'
 import type { WorldState } from '#core/state/worldState'
-import { ExecutionMemo } from '../engine/executionMemo'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { SIM_EPOCH_MS } from '../engine/simGenesis'
+import { ExecutionMemo } from '../engine/executionMemo.ts'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { SIM_EPOCH_MS } from '../engine/simGenesis.ts'
 
 /** There are four replicas, and the last one is Byzantine (n = 4, f = 1). */
 export const REPLICA_COUNT = 4

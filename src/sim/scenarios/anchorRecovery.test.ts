@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { transferOf } from '#node/transactions/payloads'
 import { anchorState } from '#node/views/anchorState'
 import { pauseView } from '#node/views/pauseView'
-import { anchoredRoom } from '../testing/anchoredRoom'
-import { range } from '../testing/defaultRoom'
+import { anchoredRoom } from '../testing/anchoredRoom.ts'
+import { range } from '../testing/defaultRoom.ts'
 
 /** The virtual seconds within which the README promises that a room resumes. */
 const RESUME_SECONDS = 20

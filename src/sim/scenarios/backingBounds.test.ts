@@ -12,10 +12,10 @@ import { chancesOf } from '#core/families/midnight/chances'
 import { ENDORSEMENT_BLOCKS, MAX_ENDORSEMENTS, MAX_REACTIONS } from '#core/limits'
 import { endorsementsOf } from '#core/state/endorsements'
 import { REACTION_DISLIKE, REACTION_LIKE, REACTION_LOVE } from '#core/state/memes'
-import { BackingChecks } from '../checkers/backingChecks'
-import { BACKING_MUTANTS } from '../checkers/backingMutants'
-import { LendingChain } from '../testing/lendingChain'
-import type { Move } from '../testing/lendingChain'
+import { BackingChecks } from '../checkers/backingChecks.ts'
+import { BACKING_MUTANTS } from '../checkers/backingMutants.ts'
+import { LendingChain } from '../testing/lendingChain.ts'
+import type { Move } from '../testing/lendingChain.ts'
 
 const PROPOSERS = 4
 const ATTACKER = 0

@@ -9,12 +9,12 @@ import { FAMILIES } from '#core/families/registry'
 import { FIRST_VERSION, HIGHEST_UPGRADE, RULES_VERSION } from '#core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { openSandbox } from '#platform/sandbox/quickjs'
-import { FLAWED_RULES } from '../flawedRules/index'
-import { describeLinkedRun } from '../lab/linkRun'
-import { runRoom } from '../engine/runRoom'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { roomMixRun } from '../faults/roomMix'
-import { ADVERSARY_KINDS } from '../engine/scenario'
+import { FLAWED_RULES } from '../flawedRules/index.ts'
+import { describeLinkedRun } from '../lab/linkRun.ts'
+import { runRoom } from '../engine/runRoom.ts'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { roomMixRun } from '../faults/roomMix.ts'
+import { ADVERSARY_KINDS } from '../engine/scenario.ts'
 
 const FILE = new URL('../../../vectors/baseline.json', import.meta.url)
 const recorded = JSON.parse(readFileSync(FILE, 'utf8'))

@@ -7,11 +7,11 @@ import { describe, expect, it } from 'vitest'
 import { MEMBERSHIP_OPEN } from '#core/consensus/validatorSet'
 import { AGENT_ACTIVE, AGENT_PENALISED } from '#core/schema'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { STANDARD } from '../engine/scenario'
-import type { Mutant } from '../engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
-import { violatedInvariant, faultFreeScenario, finalHeights } from '../testing/runs'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { STANDARD } from '../engine/scenario.ts'
+import type { Mutant } from '../engine/scenario.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
+import { violatedInvariant, faultFreeScenario, finalHeights } from '../testing/runs.ts'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 

@@ -3,12 +3,12 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { ChannelReader } from '#node/channels/channelReader'
 import { LightCore } from '#node/light/lightCore'
-import { SIM_EPOCH_MS } from '../engine/simulation'
-import { defaultRoom, range } from '../testing/defaultRoom'
-import { SIM_CHANNELS } from '../workloads/channelUsers'
-import { LightArrivals } from '../workloads/lightArrivals'
-import * as lightOutages from '../workloads/lightOutages'
-import * as userRequests from '../workloads/userRequests'
+import { SIM_EPOCH_MS } from '../engine/simulation.ts'
+import { defaultRoom, range } from '../testing/defaultRoom.ts'
+import { SIM_CHANNELS } from '../workloads/channelUsers.ts'
+import { LightArrivals } from '../workloads/lightArrivals.ts'
+import * as lightOutages from '../workloads/lightOutages.ts'
+import * as userRequests from '../workloads/userRequests.ts'
 
 function runChannels(seed: number, healAtMs: number, faults = []) {
   const room = defaultRoom(5, { seed, postsPerMinute: 120, requestsPerMinute: 1, healAtMs }, faults)

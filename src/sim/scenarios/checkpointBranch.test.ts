@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { defaultRoom, range } from '../testing/defaultRoom'
+import { defaultRoom, range } from '../testing/defaultRoom.ts'
 
 /** A paused room whose authority has a long tentative branch that no other node knows. */
 function roomWithPrivateBranch(nodes, absent, mutant = null) {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { storedCheckpointHeight } from '#node/runtime/blocks/storedCheckpoint'
 import { chainView } from '#node/views/nodeViews'
-import { defaultRoom } from '../testing/defaultRoom'
+import { defaultRoom } from '../testing/defaultRoom.ts'
 
 const labelsOf = core =>
   chainView(core).blocks.flatMap(({ height, checkpointHeight }) =>

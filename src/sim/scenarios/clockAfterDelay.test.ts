@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { createScenario } from '../engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { createScenario } from '../engine/scenario.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
 
 it('returns to a correct clock when the messages are fast again', () => {
   const simulation = new Simulation(

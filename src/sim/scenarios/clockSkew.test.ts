@@ -6,10 +6,10 @@
 import { expect, it } from 'vitest'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { SimClock } from '../engine/simClock'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { createScenario } from '../engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
+import { SimClock } from '../engine/simClock.ts'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { createScenario } from '../engine/scenario.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
 
 const MINUTE_MS = 60_000
 

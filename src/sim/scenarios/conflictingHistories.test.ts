@@ -4,10 +4,10 @@ import { toHex } from '#core/encoding/bytes'
 import { RECENT_HASHES } from '#core/limits'
 import type { LightCore } from '#node/light/lightCore'
 import { lightStatus } from '#node/views/lightViews'
-import { LightCrowd } from '../workloads/lightCrowd'
-import { Random } from '../engine/random'
-import type { Simulation } from '../engine/simulation'
-import { defaultRoom, range } from '../testing/defaultRoom'
+import { LightCrowd } from '../workloads/lightCrowd.ts'
+import { Random } from '../engine/random.ts'
+import type { Simulation } from '../engine/simulation.ts'
+import { defaultRoom, range } from '../testing/defaultRoom.ts'
 
 const NODES = 5
 const MAJORITY = range(1, NODES - 1)

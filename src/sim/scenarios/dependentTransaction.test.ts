@@ -11,8 +11,8 @@ import { recentMemes } from '#core/state/memes'
 import { TX_HEARTBEAT, TX_TRANSFER } from '#core/transactions/dispatcher'
 import { SocialViewCache } from '#node/social/socialView'
 import { payloadOf } from '#node/transactions/payloads'
-import { range } from '../testing/defaultRoom'
-import { userRoom } from '../testing/userRoom'
+import { range } from '../testing/defaultRoom.ts'
+import { userRoom } from '../testing/userRoom.ts'
 
 const TERMS = {
   durationBlocks: 5000,

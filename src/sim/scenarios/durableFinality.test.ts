@@ -5,7 +5,7 @@
  */
 import { describe, expect, it } from 'vitest'
 import { RULES_VERSION, STATE_VERSION } from '#core/state/version'
-import { defaultRoom } from '../testing/defaultRoom'
+import { defaultRoom } from '../testing/defaultRoom.ts'
 import {
   DATA_LOSSES,
   failWrites,
@@ -13,7 +13,7 @@ import {
   passUntil,
   roomWithBackup,
   votingRoom
-} from '../testing/recoverySchedules'
+} from '../testing/recoverySchedules.ts'
 
 const WRITES = ['lost', 'torn', 'kept'] as const
 

@@ -11,11 +11,11 @@ import { TransferPayload } from '#core/schema'
 import type { RangeReply } from '#core/schema'
 import { TX_TRANSFER } from '#core/transactions/dispatcher'
 import { composeIntent } from '#node/transactions/payloads'
-import { pauseOf } from '../engine/simNode'
-import type { Scenario } from '../engine/scenario'
-import { range } from '../testing/defaultRoom'
-import { PROVEN } from '../testing/recoverySchedules'
-import { received, sent, switches, watchedRoom } from '../testing/watchedRoom'
+import { pauseOf } from '../engine/simNode.ts'
+import type { Scenario } from '../engine/scenario.ts'
+import { range } from '../testing/defaultRoom.ts'
+import { PROVEN } from '../testing/recoverySchedules.ts'
+import { received, sent, switches, watchedRoom } from '../testing/watchedRoom.ts'
 
 type Room = ReturnType<typeof watchedRoom>
 

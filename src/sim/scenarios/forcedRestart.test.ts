@@ -1,7 +1,7 @@
 /** @module-tag slow */
 /** Tests that a room resumes after a forced restart, at whatever moment the operator asks for it. */
 import { describe, expect, it, vi } from 'vitest'
-import { defaultRoom, range } from '../testing/defaultRoom'
+import { defaultRoom, range } from '../testing/defaultRoom.ts'
 
 const MEMBERS = 7
 

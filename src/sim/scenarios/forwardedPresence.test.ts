@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
 import { RULES_VERSION } from '#core/state/version'
-import { CountedRoom } from '../testing/countedRoom'
+import { CountedRoom } from '../testing/countedRoom.ts'
 
 const SLOT_MS = 1200
 

@@ -6,8 +6,8 @@ import { describe, expect, it } from 'vitest'
 import { presenceBytes, signVote } from '#core/crypto/signing'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
 import { certificateFor, compose, makeBlock, signerAt } from '#core/testing/network'
-import { anchoredRoom, handOver } from '../testing/anchoredRoom'
-import { range } from '../testing/defaultRoom'
+import { anchoredRoom, handOver } from '../testing/anchoredRoom.ts'
+import { range } from '../testing/defaultRoom.ts'
 
 const KEYS = range(2, 6)
 const byzantine = nodes => nodes.map(node => ({ kind: 'liar', node, lie: 'clone', at: 0 }))

@@ -2,8 +2,8 @@
 /** Tests the goodbye of a validator that is a round ahead of the authority (R13, R14). */
 import { expect, it } from 'vitest'
 import { FAMILIES } from '#core/families/registry'
-import { Random } from '../engine/random'
-import { defaultRoom, range } from '../testing/defaultRoom'
+import { Random } from '../engine/random.ts'
+import { defaultRoom, range } from '../testing/defaultRoom.ts'
 
 it.each(FAMILIES.map(({ name }) => name))('a %s room recovers if only the leaver saw the last quorum', family => {
   const random = new Random(1, 0)

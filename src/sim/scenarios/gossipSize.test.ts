@@ -6,9 +6,9 @@ import { concat, toHex, utf8 } from '#core/encoding/bytes'
 import { GossipCompressor } from '#platform/libp2p/gossipCodec'
 import { topicName } from '#platform/libp2p/protocols'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { createScenario } from '../engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { createScenario } from '../engine/scenario.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
 
 /** The relay writes what it has collected in this time as one batch. */
 const BATCH_MS = 100

@@ -5,11 +5,11 @@ import { playgroundConfig } from '#core/chain/genesis'
 import { FAMILIES } from '#core/families/registry'
 import { seatingOf } from '#core/state/seating'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
-import { defaultRoom, range } from '../testing/defaultRoom'
-import { hallRun } from '../testing/halls'
-import { LightArrivals } from '../workloads/lightArrivals'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
+import { defaultRoom, range } from '../testing/defaultRoom.ts'
+import { hallRun } from '../testing/halls.ts'
+import { LightArrivals } from '../workloads/lightArrivals.ts'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 

@@ -2,9 +2,9 @@
 /** Tests that a room whose links return one by one heals by voting, without a recovery (R14). */
 import { describe, expect, it } from 'vitest'
 import { decodeMessage, messageBytes } from '#core/encoding/wire'
-import { NO_AUTHORITY } from '../engine/scenario'
-import { defaultRoom, range } from '../testing/defaultRoom'
-import { passUntil, PROVEN } from '../testing/recoverySchedules'
+import { NO_AUTHORITY } from '../engine/scenario.ts'
+import { defaultRoom, range } from '../testing/defaultRoom.ts'
+import { passUntil, PROVEN } from '../testing/recoverySchedules.ts'
 
 const SPLIT_AT_MS = 30_000
 

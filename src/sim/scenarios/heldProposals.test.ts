@@ -1,7 +1,7 @@
 /** @module-tag slow */
 /** Tests that a large room with rules 7 saves the announcements of worse proposals without waiting longer (R2). */
 import { describe, expect, it } from 'vitest'
-import { CountedRoom, HOP_MS } from '../testing/countedRoom'
+import { CountedRoom, HOP_MS } from '../testing/countedRoom.ts'
 
 const NODES = 10
 const RULES = { rules: 7 }

@@ -1,8 +1,8 @@
 /** @module-tag slow */
 /** Tests a class's split: the anchor keeps its seat, joins the larger side and holds back its recovery (R23). */
 import { describe, expect, it } from 'vitest'
-import { anchoredRoom } from '../testing/anchoredRoom'
-import { range } from '../testing/defaultRoom'
+import { anchoredRoom } from '../testing/anchoredRoom.ts'
+import { range } from '../testing/defaultRoom.ts'
 
 const hold = (room, isOn) => room.sim.give(0, { type: 'holdRecovery', isOn })
 

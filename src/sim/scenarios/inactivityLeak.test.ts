@@ -6,11 +6,11 @@
 import { describe, expect, it } from 'vitest'
 import { RULES_VERSION, STATE_VERSION } from '#core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { createScenario } from '../engine/scenario'
-import type { Scenario } from '../engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
-import { Violation } from '../checkers/violation'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { createScenario } from '../engine/scenario.ts'
+import type { Scenario } from '../engine/scenario.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
+import { Violation } from '../checkers/violation.ts'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 const LEAK_HEIGHTS = 40

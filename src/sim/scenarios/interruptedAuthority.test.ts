@@ -5,8 +5,8 @@
 import { expect, it } from 'vitest'
 import { MEMBERSHIP_OPEN } from '#core/consensus/validatorSet'
 import { ABSTENTION_CALL } from '#core/schema'
-import { defaultRoom } from '../testing/defaultRoom'
-import { PROVEN, votingRoom } from '../testing/recoverySchedules'
+import { defaultRoom } from '../testing/defaultRoom.ts'
+import { PROVEN, votingRoom } from '../testing/recoverySchedules.ts'
 
 /** Suspends the authority, and runs until it may wake. */
 function suspend({ sim, pass }: ReturnType<typeof defaultRoom>, seconds: number): void {

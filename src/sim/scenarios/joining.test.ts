@@ -9,10 +9,10 @@ import { MEMBERSHIP_OPEN } from '#core/consensus/validatorSet'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { statusView } from '#node/views/nodeViews'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { createScenario } from '../engine/scenario'
-import type { Scenario } from '../engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { createScenario } from '../engine/scenario.ts'
+import type { Scenario } from '../engine/scenario.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
 
 const fast = createNodeFastVerifier()
 const POLL_INTERVAL_MS = 500

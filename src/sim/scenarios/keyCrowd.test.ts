@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import { defaultRoomConfig } from '#core/chain/genesis'
 import { MAX_PROPOSALS_PER_HEIGHT } from '#core/limits'
-import { defaultRoom, range } from '../testing/defaultRoom'
+import { defaultRoom, range } from '../testing/defaultRoom.ts'
 
 const KEYS = 500
 const START_SECONDS = 20

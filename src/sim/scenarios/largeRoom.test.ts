@@ -2,9 +2,9 @@
 /** Tests the rules that save traffic in rooms of more than seven validators (R2). */
 import { describe, expect, it } from 'vitest'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { NO_AUTHORITY, createScenario } from '../engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { NO_AUTHORITY, createScenario } from '../engine/scenario.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
 
 const LINK_MS = 50
 

@@ -4,7 +4,7 @@
  * takes part on both sides of a partition.
  */
 import { expect, it } from 'vitest'
-import { defaultRoom } from '../testing/defaultRoom'
+import { defaultRoom } from '../testing/defaultRoom.ts'
 
 function partitionedRoom() {
   const room = defaultRoom(7, { visitors: false, heartbeatTtl: 16, minCommittee: 1, leakAfter: 40 })

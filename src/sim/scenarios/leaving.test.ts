@@ -8,9 +8,9 @@ import { MEMBERSHIP_OPEN } from '#core/consensus/validatorSet'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { HIGHEST_UPGRADE, STATE_VERSION } from '#core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { createScenario } from '../engine/scenario'
-import { Simulation } from '../engine/simulation'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { createScenario } from '../engine/scenario.ts'
+import { Simulation } from '../engine/simulation.ts'
 
 const fast = createNodeFastVerifier()
 

@@ -10,9 +10,9 @@ import { AGENT_LEFT } from '#core/schema'
 import { hasLightMark } from '#core/transactions/lightMark'
 import { signLightRegistration } from '#core/transactions/lightRegistration'
 import type { Input } from '#node/base/messages'
-import type { FaultPlan } from '../faults/faultPlan'
-import { defaultRoom, range } from '../testing/defaultRoom'
-import { LightArrivals } from '../workloads/lightArrivals'
+import type { FaultPlan } from '../faults/faultPlan.ts'
+import { defaultRoom, range } from '../testing/defaultRoom.ts'
+import { LightArrivals } from '../workloads/lightArrivals.ts'
 
 /** A default room with `tabs` full nodes beside the server. From 20 s on, a crowd arrives within 5 s. */
 function crowdedRoom(tabs: number, crowd: number, stayMs: (index: number) => number, plan: FaultPlan = []) {

@@ -1,9 +1,9 @@
 /** @module-tag slow */
 /** Tests light nodes whose connections fail in an otherwise healthy room. The checkers verify T1 to T3. */
 import { expect, it } from 'vitest'
-import { SIM_EPOCH_MS } from '../engine/simulation'
-import { defaultRoom } from '../testing/defaultRoom'
-import { LightArrivals } from '../workloads/lightArrivals'
+import { SIM_EPOCH_MS } from '../engine/simulation.ts'
+import { defaultRoom } from '../testing/defaultRoom.ts'
+import { LightArrivals } from '../workloads/lightArrivals.ts'
 
 const HEAL_AT_MS = 500_000
 

@@ -4,10 +4,10 @@ import { cachedHex } from '#core/encoding/bytes'
 import { AGENT_ACTIVE, AGENT_LEFT } from '#core/schema'
 import { statusView } from '#node/views/nodeViews'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { defaultRoom, range } from '../testing/defaultRoom'
-import { measureLecture } from '../testing/lectures'
-import { failWrites, passUntil, PROVEN, votingRoom } from '../testing/recoverySchedules'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { defaultRoom, range } from '../testing/defaultRoom.ts'
+import { measureLecture } from '../testing/lectures.ts'
+import { failWrites, passUntil, PROVEN, votingRoom } from '../testing/recoverySchedules.ts'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 

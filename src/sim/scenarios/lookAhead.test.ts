@@ -5,9 +5,9 @@
 import { describe, expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
 import { Block } from '#core/schema'
-import type { Scenario } from '../engine/scenario'
-import type { Fault } from '../faults/faultPlan'
-import { defaultRoom, range } from '../testing/defaultRoom'
+import type { Scenario } from '../engine/scenario.ts'
+import type { Fault } from '../faults/faultPlan.ts'
+import { defaultRoom, range } from '../testing/defaultRoom.ts'
 
 /** Opens a room without recovery, and records the heights at which validators use the fallback. */
 function watchedRoom(nodes: number, changes: Partial<Scenario>, plan: Fault[] = []) {

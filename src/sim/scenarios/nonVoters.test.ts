@@ -7,8 +7,8 @@ import type { Transaction } from '#core/schema'
 import { compose, signerAt } from '#core/testing/network'
 import { TX_LEAVE } from '#core/transactions/dispatcher'
 import type { Input } from '#node/base/messages'
-import type { Scenario } from '../engine/scenario'
-import { defaultRoom, range } from '../testing/defaultRoom'
+import type { Scenario } from '../engine/scenario.ts'
+import { defaultRoom, range } from '../testing/defaultRoom.ts'
 
 /** The last block of an epoch. Agents that register in it vote from `FIRST_ROUND`. */
 const REGISTERED_AT = 12

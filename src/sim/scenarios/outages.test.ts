@@ -5,10 +5,10 @@
  */
 import { describe, expect, it } from 'vitest'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { NO_AUTHORITY, createScenario } from '../engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
-import { faultFreeScenario, finalHeights } from '../testing/runs'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { NO_AUTHORITY, createScenario } from '../engine/scenario.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
+import { faultFreeScenario, finalHeights } from '../testing/runs.ts'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 

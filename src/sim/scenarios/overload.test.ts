@@ -3,10 +3,10 @@
 import { describe, expect, it } from 'vitest'
 import { MEMBERSHIP_OPEN } from '#core/consensus/validatorSet'
 import { toHex } from '#core/encoding/bytes'
-import { Bottleneck, costOf } from '../testing/bottleneck'
+import { Bottleneck, costOf } from '../testing/bottleneck.ts'
 import { SILENCE_SLOTS } from '#node/recovery/coordinator'
-import { CountedRoom } from '../testing/countedRoom'
-import { range } from '../testing/defaultRoom'
+import { CountedRoom } from '../testing/countedRoom.ts'
+import { range } from '../testing/defaultRoom.ts'
 
 const NODES = 16
 const ALL = range(0, NODES - 1)

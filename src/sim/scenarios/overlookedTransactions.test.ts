@@ -5,7 +5,7 @@
  */
 import { expect, it } from 'vitest'
 import { transferOf } from '#node/transactions/payloads'
-import { sent, watchedRoom } from '../testing/watchedRoom'
+import { sent, watchedRoom } from '../testing/watchedRoom.ts'
 
 const PAYMENTS = 20
 

@@ -11,10 +11,10 @@ import { midnight } from '#core/families/midnight/rules'
 import type { ChainConfig } from '#core/schema'
 import { TX_CONFIGURE } from '#core/transactions/dispatcher'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { FAULT_FREE, STANDARD, createScenario } from '../engine/scenario'
-import type { Scenario } from '../engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { FAULT_FREE, STANDARD, createScenario } from '../engine/scenario.ts'
+import type { Scenario } from '../engine/scenario.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
 
 const MINUTE_MS = 60_000
 const QUICK_MS = 2000

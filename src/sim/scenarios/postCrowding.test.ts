@@ -17,7 +17,7 @@ import { signMarkedRegistration } from '#core/transactions/lightRegistration'
 import type { Verified } from '#node/base/messages'
 import { composeIntent } from '#node/transactions/payloads'
 import { nodeFastSign } from '#platform/crypto/nodeFast'
-import { defaultRoom, range } from '../testing/defaultRoom'
+import { defaultRoom, range } from '../testing/defaultRoom.ts'
 
 const VALIDATORS = 4
 const VICTIM = 3

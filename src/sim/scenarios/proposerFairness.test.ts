@@ -13,7 +13,7 @@ import { u32le } from '#core/encoding/bytes'
 import { blockHash } from '#core/crypto/signing'
 import { clockOn, createNetwork } from '#core/testing/network'
 import { nodeFastSign } from '#platform/crypto/nodeFast'
-import { MODEL_VRF } from '../engine/modelVrf'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
 
 const HEIGHTS = 10_000
 const AGENTS = 7

@@ -8,12 +8,12 @@ import { toHex } from '#core/encoding/bytes'
 import { MEMBERSHIP_SPACE } from '#core/consensus/validatorSet'
 import { FIRST_VERSION } from '#core/state/version'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { attackRun } from '../adversaries/attacks'
-import { MODEL_VRF } from '../engine/modelVrf'
-import type { Scenario } from '../engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
-import { violatedInvariant, faultFreeScenario } from '../testing/runs'
-import { Violation } from '../checkers/violation'
+import { attackRun } from '../adversaries/attacks.ts'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import type { Scenario } from '../engine/scenario.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
+import { violatedInvariant, faultFreeScenario } from '../testing/runs.ts'
+import { Violation } from '../checkers/violation.ts'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 

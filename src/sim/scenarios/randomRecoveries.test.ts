@@ -3,8 +3,8 @@
  * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
-import { range } from '../testing/defaultRoom'
-import { playRandomRecoveries } from '../testing/randomRecoveries'
+import { range } from '../testing/defaultRoom.ts'
+import { playRandomRecoveries } from '../testing/randomRecoveries.ts'
 
 const FIRST_SEED = Number(process.env.QUORUMBLE_TEST_SEED ?? 1)
 

@@ -7,7 +7,7 @@ import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
 import { VOTE_FINALISE } from '#core/schema'
 import { signVote } from '#core/crypto/signing'
 import { pauseView } from '#node/views/pauseView'
-import { defaultRoom, range } from '../testing/defaultRoom'
+import { defaultRoom, range } from '../testing/defaultRoom.ts'
 import {
   PROVEN,
   STUCK_HEIGHT,
@@ -15,7 +15,7 @@ import {
   replayReleasedGoodbye,
   restartBelowOwnVote,
   votingRoom
-} from '../testing/recoverySchedules'
+} from '../testing/recoverySchedules.ts'
 
 const pauseAt = (room, node) => pauseView(room.core(node), room.sim.now, () => 'name')
 const expectOneChain = (room, nodes) =>

@@ -7,8 +7,8 @@ import { MAX_SUBMIT_TRANSACTIONS } from '#core/limits'
 import { AGENT_LEFT, AllianceReferencePayload } from '#core/schema'
 import { TX_ALLIANCE_SIGN } from '#core/transactions/dispatcher'
 import { composeIntent, transferOf } from '#node/transactions/payloads'
-import { defaultRoom, range } from '../testing/defaultRoom'
-import { LightArrivals } from '../workloads/lightArrivals'
+import { defaultRoom, range } from '../testing/defaultRoom.ts'
+import { LightArrivals } from '../workloads/lightArrivals.ts'
 
 const PHONE = 'Phone 1'
 /** The most blocks for which rejected transactions may delay a later one. */

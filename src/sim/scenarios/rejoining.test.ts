@@ -5,7 +5,7 @@
  */
 import { describe, expect, it } from 'vitest'
 import { statusView } from '#node/views/nodeViews'
-import { defaultRoom, range } from '../testing/defaultRoom'
+import { defaultRoom, range } from '../testing/defaultRoom.ts'
 
 const NODES = 5
 const MAJORITY = range(1, NODES - 1)

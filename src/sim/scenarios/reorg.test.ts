@@ -13,9 +13,9 @@ import { TransferPayload } from '#core/schema'
 import { TX_TRANSFER } from '#core/transactions/dispatcher'
 import type { CoreEvent } from '#node/base/messages'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { NO_AUTHORITY, createScenario } from '../engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { NO_AUTHORITY, createScenario } from '../engine/scenario.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
 import { transferOf } from '#node/transactions/payloads'
 
 const cache = new VerificationCache()

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest'
 import { encode } from '#core/encoding/codec'
 import { TransferPayload } from '#core/schema'
 import { TX_TRANSFER } from '#core/transactions/dispatcher'
-import { CountedRoom, HOP_MS } from '../testing/countedRoom'
-import { range } from '../testing/defaultRoom'
+import { CountedRoom, HOP_MS } from '../testing/countedRoom.ts'
+import { range } from '../testing/defaultRoom.ts'
 
 const NODES = 10
 const SLOT_MS = 1200

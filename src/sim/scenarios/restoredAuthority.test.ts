@@ -8,7 +8,7 @@ import { ABSTENTION_CALL } from '#core/schema'
 import { RULES_VERSION, STATE_VERSION } from '#core/state/version'
 import { TX_UPGRADE } from '#core/transactions/dispatcher'
 import { RecoveryCoordinator } from '#node/recovery/coordinator'
-import { defaultRoom, range } from '../testing/defaultRoom'
+import { defaultRoom, range } from '../testing/defaultRoom.ts'
 import {
   DATA_LOSSES,
   forgetCheckpoint,
@@ -17,7 +17,7 @@ import {
   passUntil,
   roomWithBackup,
   votingRoom
-} from '../testing/recoverySchedules'
+} from '../testing/recoverySchedules.ts'
 
 /** Collects the gossip messages that a node sends from now on. */
 function recordGossip(room, node) {

@@ -5,7 +5,7 @@ import { Block } from '#core/schema'
 import { TX_TRANSFER } from '#core/transactions/dispatcher'
 import { transferOf } from '#node/transactions/payloads'
 import { MAX_RESUBMITTED, readOwnHistory, resubmit } from '#node/runtime/resubmission'
-import { defaultRoom } from '../testing/defaultRoom'
+import { defaultRoom } from '../testing/defaultRoom.ts'
 
 it('after a fork, a node resubmits only the transfers that the surviving chain lacks, and only once their original nonces can no longer be used', async () => {
   const { sim, observer, core, pass, join } = defaultRoom(5, { recovery: 'proven' })

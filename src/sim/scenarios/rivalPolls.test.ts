@@ -3,8 +3,8 @@ import { expect, it } from 'vitest'
 import { fromUtf8 } from '#core/encoding/bytes'
 import { customMemory } from '#core/state/customRegistry'
 import { poll } from '#core/state/poll'
-import { range } from '../testing/defaultRoom'
-import { userRoom } from '../testing/userRoom'
+import { range } from '../testing/defaultRoom.ts'
+import { userRoom } from '../testing/userRoom.ts'
 
 it('an answer to the abandoned poll fails, and does not count for the other', { tags: 'slow' }, () => {
   const room = userRoom(7, { seed: 1 })

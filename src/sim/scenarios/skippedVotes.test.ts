@@ -5,8 +5,8 @@
  */
 import { describe, expect, it } from 'vitest'
 import type { VoteRow } from '#core/consensus/voteGuard'
-import { defaultRoom, range } from '../testing/defaultRoom'
-import { failWrites, passUntil, votingRoom } from '../testing/recoverySchedules'
+import { defaultRoom, range } from '../testing/defaultRoom.ts'
+import { failWrites, passUntil, votingRoom } from '../testing/recoverySchedules.ts'
 
 /** Delays messages until the validators in `nodes` have notarised the block that the fallback chose. */
 function roomInFallback(size: number, nodes: number[], seed: number) {

@@ -3,12 +3,12 @@
 import { describe, expect, it } from 'vitest'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { createScenario } from '../engine/scenario'
-import type { Scenario } from '../engine/scenario'
-import { pauseOf } from '../engine/simNode'
-import { Simulation } from '../engine/simulation'
-import type { Fault } from '../faults/faultPlan'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { createScenario } from '../engine/scenario.ts'
+import type { Scenario } from '../engine/scenario.ts'
+import { pauseOf } from '../engine/simNode.ts'
+import { Simulation } from '../engine/simulation.ts'
+import type { Fault } from '../faults/faultPlan.ts'
 
 const MINUTE_MS = 60_000
 const HOUR_MS = 60 * MINUTE_MS

@@ -4,12 +4,12 @@ import { describe, expect, it } from 'vitest'
 import { cachedHex } from '#core/encoding/bytes'
 import { VOTE_NOTARISE } from '#core/schema'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
-import { slowClassRun } from '../faults/wifiMix'
-import { CountedRoom } from '../testing/countedRoom'
-import { range } from '../testing/defaultRoom'
-import { measureRun } from '../testing/lectures'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
+import { slowClassRun } from '../faults/wifiMix.ts'
+import { CountedRoom } from '../testing/countedRoom.ts'
+import { range } from '../testing/defaultRoom.ts'
+import { measureRun } from '../testing/lectures.ts'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 const SEEDS = [1, 2, 3]

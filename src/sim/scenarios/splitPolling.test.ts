@@ -1,8 +1,8 @@
 /** @module-tag slow */
 /** Tests how often the nodes of a large room ask each other about a round that has no quorum (R7). */
 import { describe, expect, it } from 'vitest'
-import { NO_AUTHORITY } from '../engine/scenario'
-import { CountedRoom } from '../testing/countedRoom'
+import { NO_AUTHORITY } from '../engine/scenario.ts'
+import { CountedRoom } from '../testing/countedRoom.ts'
 
 const NODES = 10
 const HALF = [0, 1, 2, 3, 4]

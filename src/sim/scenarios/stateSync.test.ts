@@ -10,10 +10,10 @@ import { VerificationCache } from '#core/crypto/verificationCache'
 import type { CoreEvent } from '#node/base/messages'
 import { STATE_SYNC_FROM } from '#node/sync/stateSync'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { createScenario } from '../engine/scenario'
-import type { AdversaryKind, Scenario } from '../engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { createScenario } from '../engine/scenario.ts'
+import type { AdversaryKind, Scenario } from '../engine/scenario.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
 
 const LATE_NODE = 3
 /**

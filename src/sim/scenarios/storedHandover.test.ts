@@ -1,7 +1,7 @@
 /** Tests that an anchor keeps its seat, and takes it back in a room that release 0.10.0 handed over (R23). */
 import { describe, expect, it } from 'vitest'
-import { anchoredRoom, handOver } from '../testing/anchoredRoom'
-import { range } from '../testing/defaultRoom'
+import { anchoredRoom, handOver } from '../testing/anchoredRoom.ts'
+import { range } from '../testing/defaultRoom.ts'
 
 function handedOverRoom(members, changes = {}) {
   const room = anchoredRoom(members, changes)

@@ -10,11 +10,11 @@ import { TX_HEARTBEAT } from '#core/transactions/dispatcher'
 import type { Verified } from '#node/base/messages'
 import { transferOf } from '#node/transactions/payloads'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { INCLUSION_HEIGHTS } from '../checkers/liveness'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { NO_AUTHORITY, createScenario } from '../engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
-import { defaultRoom } from '../testing/defaultRoom'
+import { INCLUSION_HEIGHTS } from '../checkers/liveness.ts'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { NO_AUTHORITY, createScenario } from '../engine/scenario.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
+import { defaultRoom } from '../testing/defaultRoom.ts'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 const SENDER = 1

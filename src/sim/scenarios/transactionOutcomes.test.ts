@@ -8,8 +8,8 @@ import { MAX_MEMPOOL_PER_SENDER } from '#core/limits'
 import { payloadOf, TX_MEME, TX_TRANSFER } from '#core/transactions/dispatcher'
 import { StoredTransactions } from '#node/runtime/lookups/storedTransactions'
 import { TransactionTracker } from '#node/runtime/lookups/transactionTracker'
-import { range } from '../testing/defaultRoom'
-import { userRoom } from '../testing/userRoom'
+import { range } from '../testing/defaultRoom.ts'
+import { userRoom } from '../testing/userRoom.ts'
 
 function fullRoom(seed, changes = {}) {
   const room = userRoom(5, { seed, ...changes })

@@ -5,14 +5,14 @@
 import type { FlawedRuleReport, FlawedRuleRun, SimRun, SimRunReport } from '#shared/api'
 import type { ApiResult } from '#shared/apiResult'
 import type { Clock } from '#node/clock'
-import { FLAWED_RULES } from '../flawedRules/index'
-import { compareOutcomes } from '../flawedRules/report'
-import { TrialRecorder } from '../lab/trialRecorder'
-import { labScenario } from './labScenario'
-import { SignatureAudit } from '../checkers/signatureAudit'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
-import type { SimPlatform } from '../engine/simulation'
-import { Violation } from '../checkers/violation'
+import { FLAWED_RULES } from '../flawedRules/index.ts'
+import { compareOutcomes } from '../flawedRules/report.ts'
+import { TrialRecorder } from '../lab/trialRecorder.ts'
+import { labScenario } from './labScenario.ts'
+import { SignatureAudit } from '../checkers/signatureAudit.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
+import type { SimPlatform } from '../engine/simulation.ts'
+import { Violation } from '../checkers/violation.ts'
 
 /** Virtual time between two checks of the real clock. */
 const RUN_STEP_MS = 200

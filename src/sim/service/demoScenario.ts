@@ -9,8 +9,8 @@ import { FAMILIES, familyModule } from '#core/families/registry'
 import type { NetworkOptions } from '#core/chain/genesis'
 import { RULES_VERSION } from '#core/state/version'
 import { foundersPlot } from '#node/production/foundersPlot'
-import { createScenario } from '../engine/scenario'
-import type { Scenario } from '../engine/scenario'
+import { createScenario } from '../engine/scenario.ts'
+import type { Scenario } from '../engine/scenario.ts'
 
 /**
  * The sizes of the founders' proof-of-space plots, in leaves. The founders are assigned these sizes

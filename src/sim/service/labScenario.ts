@@ -6,8 +6,8 @@ import type { SimRun } from '#shared/api'
 import { familyModule } from '#core/families/registry'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
-import { FAULT_FREE, createScenario } from '../engine/scenario'
-import type { Scenario } from '../engine/scenario'
+import { FAULT_FREE, createScenario } from '../engine/scenario.ts'
+import type { Scenario } from '../engine/scenario.ts'
 
 /**
  * Limit on the nodes of a run in the browser, because the number of gossip messages grows as n².

@@ -3,7 +3,7 @@ import type { HandMove, SeedJob, SeedResult } from '#shared/match/match'
 import type { MatchApi } from '#shared/match/matchApi'
 import { assert } from '#core/result'
 import type { ScriptRunner } from '#node/ports'
-import { Match, playSeed } from '../match/match'
+import { Match, playSeed } from '../match/match.ts'
 
 export class MatchService implements MatchApi {
   readonly #sandbox: ScriptRunner

@@ -3,9 +3,9 @@ import { expect, it } from 'vitest'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { systemClock } from '#platform/systemClock'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { demoScenario } from './demoScenario'
-import { SimPlayer } from './simPlayer'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { demoScenario } from './demoScenario.ts'
+import { SimPlayer } from './simPlayer.ts'
 
 const START = {
   seed: 7,

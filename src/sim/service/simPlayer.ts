@@ -10,10 +10,10 @@ import type { Clock } from '#node/clock'
 import type { NodeCore } from '#node/full/nodeCore'
 import { Narrator } from '#node/views/narrator'
 import { Publisher } from '#node/runtime/driver/publisher'
-import type { Scenario } from '../engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
-import type { SimNode, SimObserver, SimPlatform } from '../engine/simulation'
-import { messageEventOf, simNodeView, simSlices } from './simViews'
+import type { Scenario } from '../engine/scenario.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
+import type { SimNode, SimObserver, SimPlatform } from '../engine/simulation.ts'
+import { messageEventOf, simNodeView, simSlices } from './simViews.ts'
 
 /** Real time between two simulation steps, one frame at 30 frames per second. */
 const STEP_MS = 33

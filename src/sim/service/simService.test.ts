@@ -6,8 +6,8 @@ import { VerificationCache } from '#core/crypto/verificationCache'
 import { FAMILIES, parametersOf } from '#core/families/registry'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { systemClock } from '#platform/systemClock'
-import { FLAWED_RULES } from '../flawedRules/index'
-import { SimService } from './simService'
+import { FLAWED_RULES } from '../flawedRules/index.ts'
+import { SimService } from './simService.ts'
 
 const START: SimStart = {
   seed: 7,

@@ -9,8 +9,8 @@ import { toHex } from '#core/encoding/bytes'
 import { decodeMessage } from '#core/encoding/wire'
 import { agentsView } from '#node/views/agentViews'
 import { chainView, roundView, statusView } from '#node/views/nodeViews'
-import { SIM_EPOCH_MS } from '../engine/simulation'
-import type { SimNode, Simulation } from '../engine/simulation'
+import { SIM_EPOCH_MS } from '../engine/simulation.ts'
+import type { SimNode, Simulation } from '../engine/simulation.ts'
 
 export function simSlices(simulation: Simulation, node: SimNode, shift: number): Partial<NodeSlices> {
   const { core } = node

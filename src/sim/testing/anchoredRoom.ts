@@ -1,9 +1,9 @@
 /** A simulated room as `npm start` opens it, with backing and an anchor (R23). Node 0 is the server. */
 import { defaultRoomConfig } from '#core/chain/genesis'
 import { handoverGossip } from '#node/testing/storedHandover'
-import type { Scenario } from '../engine/scenario'
-import type { FaultPlan } from '../faults/faultPlan'
-import { defaultRoom, range } from './defaultRoom'
+import type { Scenario } from '../engine/scenario.ts'
+import type { FaultPlan } from '../faults/faultPlan.ts'
+import { defaultRoom, range } from './defaultRoom.ts'
 
 /** The resolution of `secondsUntil`. */
 const STEP_SECONDS = 0.1

@@ -2,7 +2,7 @@
  * A queue of limited speed that every message of a simulated room passes through, like a busy server
  * or one machine that runs all the nodes. It also counts what the nodes send.
  */
-import type { Delivery } from '../engine/simTransport'
+import type { Delivery } from '../engine/simTransport.ts'
 
 /** What a message costs beyond its size, for its framing, encryption and dispatch. */
 const MESSAGE_COST_BYTES = 256

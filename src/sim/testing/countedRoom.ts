@@ -3,12 +3,12 @@ import { messageBytes } from '#core/encoding/wire'
 import type { MessageOf } from '#core/encoding/wire'
 import type { GossipName } from '#node/base/messages'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { createScenario } from '../engine/scenario'
-import type { Scenario } from '../engine/scenario'
-import type { MessageInterceptor } from '../engine/simTransport'
-import { Simulation } from '../engine/simulation'
-import type { SimPlatform } from '../engine/simulation'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { createScenario } from '../engine/scenario.ts'
+import type { Scenario } from '../engine/scenario.ts'
+import type { MessageInterceptor } from '../engine/simTransport.ts'
+import { Simulation } from '../engine/simulation.ts'
+import type { SimPlatform } from '../engine/simulation.ts'
 
 /** The latency of every link. */
 export const HOP_MS = 25

@@ -1,11 +1,11 @@
 /** A simulated room with the genesis of `npm start`. Node 0 is the server and the authority. */
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import type { FaultPlan } from '../faults/faultPlan'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { createScenario } from '../engine/scenario'
-import type { Scenario } from '../engine/scenario'
-import { Simulation } from '../engine/simulation'
-import type { SimObserver, SimPlatform } from '../engine/simulation'
+import type { FaultPlan } from '../faults/faultPlan.ts'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { createScenario } from '../engine/scenario.ts'
+import type { Scenario } from '../engine/scenario.ts'
+import { Simulation } from '../engine/simulation.ts'
+import type { SimObserver, SimPlatform } from '../engine/simulation.ts'
 
 /** The integers from `first` to `last`, inclusive. */
 export const range = (first: number, last: number): number[] =>

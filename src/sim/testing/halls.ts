@@ -1,9 +1,9 @@
 /** Runs of the hall mix, as `npm run sim -- --mix hall` plans them. */
-import type { Run } from '../engine/runFile'
-import { STANDARD } from '../engine/scenario'
-import { hallMixRun } from '../faults/hallMix'
-import type { HallMixOptions } from '../faults/hallMix'
-import { withUserRequests } from '../workloads/userRequests'
+import type { Run } from '../engine/runFile.ts'
+import { STANDARD } from '../engine/scenario.ts'
+import { hallMixRun } from '../faults/hallMix.ts'
+import type { HallMixOptions } from '../faults/hallMix.ts'
+import { withUserRequests } from '../workloads/userRequests.ts'
 
 const { family, mode, liars, blockIntervalMs } = STANDARD
 const DEFAULTS = {

@@ -6,8 +6,8 @@ import { LAB_MESSAGE_KINDS, BYZANTINE_BEHAVIOURS } from '#shared/lab/lab'
 import type { LabAction, LabMessageId } from '#shared/lab/lab'
 import { formatLabLink } from '#shared/lab/labLink'
 import { FAMILIES } from '#core/families/registry'
-import { Random } from '../engine/random'
-import { labModesOf } from '../lab/labModes'
+import { Random } from '../engine/random.ts'
+import { labModesOf } from '../lab/labModes.ts'
 
 const RULES = FAMILIES.flatMap(module => labModesOf(module).map(mode => ({ family: module.name, mode })))
 const CUSTOM_SCRIPTS = [

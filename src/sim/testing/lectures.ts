@@ -3,12 +3,12 @@ import type { BlockEntry } from '#core/chain/blockTree'
 import { MODE_BACKED } from '#core/families/midnight/rules'
 import type { NodeCore } from '#node/full/nodeCore'
 import { finalisedByView } from '#node/views/finalisedByView'
-import type { Run } from '../engine/runFile'
-import type { Scenario } from '../engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
-import type { SimPlatform } from '../engine/simulation'
-import { lectureRun } from '../faults/lectureMix'
-import type { Lecture } from '../faults/lectureMix'
+import type { Run } from '../engine/runFile.ts'
+import type { Scenario } from '../engine/scenario.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
+import type { SimPlatform } from '../engine/simulation.ts'
+import { lectureRun } from '../faults/lectureMix.ts'
+import type { Lecture } from '../faults/lectureMix.ts'
 
 /** A final block is overdue after two block intervals and a margin. */
 const OVERDUE_AFTER_MS = 5000

@@ -20,8 +20,8 @@ import type { WorldState } from '#core/state/worldState'
 import { clockOn, createNetwork } from '#core/testing/network'
 import { TERMS } from '#core/testing/room'
 import { TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_MEME, TX_REACT } from '#core/transactions/dispatcher'
-import { MODEL_VRF } from '../engine/modelVrf'
-import type { Mutant } from '../engine/scenario'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import type { Mutant } from '../engine/scenario.ts'
 
 /** A transaction without its nonce. */
 export interface Move {

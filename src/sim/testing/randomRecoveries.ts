@@ -4,10 +4,10 @@
  * fault may wait for such a moment.
  */
 import { MEMBERSHIP_INVITED } from '#core/consensus/validatorSet'
-import { Random } from '../engine/random'
-import type { Fault } from '../faults/faultPlan'
-import { defaultRoom, range } from './defaultRoom'
-import { DATA_LOSSES, votingRoom } from './recoverySchedules'
+import { Random } from '../engine/random.ts'
+import type { Fault } from '../faults/faultPlan.ts'
+import { defaultRoom, range } from './defaultRoom.ts'
+import { DATA_LOSSES, votingRoom } from './recoverySchedules.ts'
 
 type Room = ReturnType<typeof defaultRoom>
 

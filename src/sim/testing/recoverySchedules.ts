@@ -8,10 +8,10 @@ import { VOTE_FINALISE } from '#core/schema'
 import type { MessageOf } from '#core/encoding/wire'
 import type { GossipName, Input } from '#node/base/messages'
 import { EMPTY_BATCH } from '#node/ports'
-import type { Scenario } from '../engine/scenario'
-import type { SimStore } from '../engine/simStore'
-import type { Fault, Writes } from '../faults/faultPlan'
-import { defaultRoom, range } from './defaultRoom'
+import type { Scenario } from '../engine/scenario.ts'
+import type { SimStore } from '../engine/simStore.ts'
+import type { Fault, Writes } from '../faults/faultPlan.ts'
+import { defaultRoom, range } from './defaultRoom.ts'
 
 type Room = ReturnType<typeof defaultRoom>
 type Changes = Partial<Scenario>

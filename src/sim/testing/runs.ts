@@ -2,11 +2,11 @@
  * Shared helpers for simulator tests: scenarios with and without faults, and searches for invariant
  * violations.
  */
-import { FAULT_FREE, createScenario } from '../engine/scenario'
-import type { Scenario } from '../engine/scenario'
-import { Simulation } from '../engine/simulation'
-import type { SimPlatform } from '../engine/simulation'
-import { Violation } from '../checkers/violation'
+import { FAULT_FREE, createScenario } from '../engine/scenario.ts'
+import type { Scenario } from '../engine/scenario.ts'
+import { Simulation } from '../engine/simulation.ts'
+import type { SimPlatform } from '../engine/simulation.ts'
+import { Violation } from '../checkers/violation.ts'
 
 type Overrides = Partial<Scenario> & { seed: number }
 

@@ -3,8 +3,8 @@ import { toHex } from '#core/encoding/bytes'
 import type { Transaction } from '#core/schema'
 import { parseIntent, requesterOf } from '#node/intents/intents'
 import { idOf } from '#node/transactions/journal'
-import type { Scenario } from '../engine/scenario'
-import { defaultRoom } from './defaultRoom'
+import type { Scenario } from '../engine/scenario.ts'
+import { defaultRoom } from './defaultRoom.ts'
 
 export function userRoom(nodes: number, changes: Partial<Scenario> = {}) {
   const room = defaultRoom(nodes, changes)

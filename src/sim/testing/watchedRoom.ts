@@ -1,7 +1,7 @@
 /** A simulated room with a small committee, which records what each node receives and sends. */
 import type { Effect, Input } from '#node/base/messages'
-import type { Scenario } from '../engine/scenario'
-import { defaultRoom, range } from './defaultRoom'
+import type { Scenario } from '../engine/scenario.ts'
+import { defaultRoom, range } from './defaultRoom.ts'
 
 export interface Step {
   at: number

@@ -1,7 +1,7 @@
 /** The ways in which a server can lie about a channel. Each leaves the reply well formed. */
 import type { Batch, SignedChannelReply } from '#core/channels/schema'
 import { utf8 } from '#core/encoding/bytes'
-import type { Random } from '../engine/random'
+import type { Random } from '../engine/random.ts'
 
 type Lie = (honest: SignedChannelReply, earlier: SignedChannelReply, random: Random) => SignedChannelReply
 

@@ -18,14 +18,14 @@ import { CHANNEL_MEMORY_BYTES, ChannelService } from '#node/channels/channelServ
 import { fullNodeSource } from '#node/channels/fullNodeSource'
 import type { NodeCore } from '#node/full/nodeCore'
 import { composeIntent } from '#node/transactions/payloads'
-import { ChannelChecks } from '../checkers/channelChecks'
-import type { EventQueue } from '../engine/eventQueue'
-import { Random, streams } from '../engine/random'
-import { SIM_EPOCH_MS } from '../engine/simGenesis'
-import { LOST } from '../engine/simNetwork'
-import { awake } from '../engine/simNode'
-import type { SimNode, Simulation } from '../engine/simulation'
-import { CHANNEL_LIES } from './channelLies'
+import { ChannelChecks } from '../checkers/channelChecks.ts'
+import type { EventQueue } from '../engine/eventQueue.ts'
+import { Random, streams } from '../engine/random.ts'
+import { SIM_EPOCH_MS } from '../engine/simGenesis.ts'
+import { LOST } from '../engine/simNetwork.ts'
+import { awake } from '../engine/simNode.ts'
+import type { SimNode, Simulation } from '../engine/simulation.ts'
+import { CHANNEL_LIES } from './channelLies.ts'
 
 export const SIM_CHANNELS = ['busy', 'quiet'] as const
 /** The probability, in permille, that a message goes to the quiet channel, and that a user sends a burst. */

@@ -11,7 +11,7 @@ import { DEFAULT_SLOT_MS } from '#core/families/midnight/parameters'
 import { MODE_BACKED } from '#core/families/midnight/rules'
 import type { ScriptRunner } from '#node/ports'
 import { openScriptsInProcess } from '#platform/sandbox/testing/inProcess'
-import { playContestRoom, scenarioOf } from './contestRoom'
+import { playContestRoom, scenarioOf } from './contestRoom.ts'
 
 const readAgent = (file: string) => readFileSync(new URL(`../../../public/agents/${file}`, import.meta.url), 'utf8')
 const scripted = (script: string): AgentProgram => ({ toml: '', script })

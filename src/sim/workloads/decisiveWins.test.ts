@@ -10,10 +10,10 @@ import { toHex } from '#core/encoding/bytes'
 import { finalChain } from '#node/queries/findBlock'
 import { OwnAgent } from '#node/runtime/agent/ownAgent'
 import { StandingsLedger } from '#node/social/standings/standingsLedger'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { scenarioOf } from './contestRoom'
-import { simAgentHost } from './simAgentHost'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { scenarioOf } from './contestRoom.ts'
+import { simAgentHost } from './simAgentHost.ts'
 
 const TERMS = {
   durationBlocks: 512,

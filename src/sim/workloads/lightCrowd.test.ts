@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { LightCrowd } from './lightCrowd'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { Random } from '../engine/random'
-import { FAULT_FREE, createScenario } from '../engine/scenario'
-import type { Scenario } from '../engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
+import { LightCrowd } from './lightCrowd.ts'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { Random } from '../engine/random.ts'
+import { FAULT_FREE, createScenario } from '../engine/scenario.ts'
+import type { Scenario } from '../engine/scenario.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })

@@ -23,8 +23,8 @@ import { LightCore } from '#node/light/lightCore'
 import type { LightEffect, LightInput } from '#node/light/messages'
 import { answerProof, proofReply } from '#node/queries/proofService'
 import type { RequestName } from '#node/base/messages'
-import type { Random } from '../engine/random'
-import type { SimNode, Simulation } from '../engine/simulation'
+import type { Random } from '../engine/random.ts'
+import type { SimNode, Simulation } from '../engine/simulation.ts'
 
 /**
  * The replies that a Byzantine server can send instead of the honest one:

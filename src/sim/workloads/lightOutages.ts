@@ -1,5 +1,5 @@
 /** Plans the ways in which a phone's connection to its server fails. */
-import type { Random } from '../engine/random'
+import type { Random } from '../engine/random.ts'
 
 /** A link that is `half-open` loses every message, while the node believes that it is connected. */
 export type LinkState = 'up' | 'down' | 'half-open'

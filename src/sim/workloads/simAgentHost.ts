@@ -5,7 +5,7 @@ import type { ScriptRunner } from '#node/ports'
 import type { AgentHost } from '#node/runtime/agent/agentRunner'
 import { parseIntent, requesterOf } from '#node/intents/intents'
 import { apiFailure } from '#node/intents/rejectionMessages'
-import type { SimNode, Simulation } from '../engine/simulation'
+import type { SimNode, Simulation } from '../engine/simulation.ts'
 
 /**
  * The node sees the others as the nodes of one browser do, and must stay online.

@@ -40,7 +40,7 @@ import {
 import type { WorldState } from '#core/state/worldState'
 import type { Intent } from '#node/base/messages'
 import { composeIntent } from '#node/transactions/payloads'
-import type { Random } from '../engine/random'
+import type { Random } from '../engine/random.ts'
 
 const VOCABULARY = [
   'cat',

@@ -5,10 +5,10 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { cachedHex } from '#core/encoding/bytes'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
-import { runSociety, findSocietyProblems, societyScenario } from './societyRun'
-import type { SocietyReport } from './societyRun'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
+import { runSociety, findSocietyProblems, societyScenario } from './societyRun.ts'
+import type { SocietyReport } from './societyRun.ts'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, trustOwn: true, vrf: MODEL_VRF }
 const AGENTS = 30

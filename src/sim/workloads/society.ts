@@ -24,8 +24,8 @@ import type { Personality } from '#core/opinions/personalities'
 import type { Intent } from '#node/base/messages'
 import { memeFactsOf } from '#node/social/memeReactions'
 import { composeIntent } from '#node/transactions/payloads'
-import type { Random } from '../engine/random'
-import { activeAlliances, allianceAction, ownAlliances, randomMeme, unsignedOffers } from './socialLoad'
+import type { Random } from '../engine/random.ts'
+import { activeAlliances, allianceAction, ownAlliances, randomMeme, unsignedOffers } from './socialLoad.ts'
 
 /** Number of recent memes that an agent considers for a reaction. */
 const MAX_MEMES_READ = 8

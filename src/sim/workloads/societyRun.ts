@@ -10,10 +10,10 @@ import { influenceOf } from '#core/state/trust'
 import type { WorldState } from '#core/state/worldState'
 import type { CoreEvent } from '#node/base/messages'
 import { ALLIANCE_STATUS } from '#node/social/allianceView'
-import { STANDARD, createScenario } from '../engine/scenario'
-import type { Scenario } from '../engine/scenario'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
-import type { SimNode, SimPlatform } from '../engine/simulation'
+import { STANDARD, createScenario } from '../engine/scenario.ts'
+import type { Scenario } from '../engine/scenario.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
+import type { SimNode, SimPlatform } from '../engine/simulation.ts'
 
 /**
  * The number of social transactions that all agents together request per minute. This gives about

@@ -7,9 +7,9 @@ import type { Intent } from '#node/base/messages'
 import type { NodeCore } from '#node/full/nodeCore'
 import type { LightCore } from '#node/light/lightCore'
 import { transferOf } from '#node/transactions/payloads'
-import { Random, streams } from '../engine/random'
-import type { Run } from '../engine/runFile'
-import { socialIntent } from './socialLoad'
+import { Random, streams } from '../engine/random.ts'
+import type { Run } from '../engine/runFile.ts'
+import { socialIntent } from './socialLoad.ts'
 
 /** The probability, in permille, that a user makes several requests at once, and the most in such a burst. */
 const BURST_PERMILLE = 150

@@ -1,9 +1,9 @@
 /** Builds the scenario and fault plan for a room that visitors join and leave. */
-import type { Run } from '../engine/runFile'
-import { STANDARD, createScenario } from '../engine/scenario'
-import type { Scenario } from '../engine/scenario'
-import { planVisits } from './visits'
-import type { HabitName } from './visits'
+import type { Run } from '../engine/runFile.ts'
+import { STANDARD, createScenario } from '../engine/scenario.ts'
+import type { Scenario } from '../engine/scenario.ts'
+import { planVisits } from './visits.ts'
+import type { HabitName } from './visits.ts'
 
 /**
  * The longest that an occupied room may go without a final block when visitors join and leave one

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { AGENT_ACTIVE, AGENT_LEFT } from '#core/schema'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
-import { checkPlan } from '../faults/faultPlan'
-import type { FaultPlan } from '../faults/faultPlan'
-import { runRoom } from '../engine/runRoom'
-import { MODEL_VRF } from '../engine/modelVrf'
-import { decodeRun, encodeRun } from '../engine/runFile'
-import { SIM_EPOCH_MS, Simulation } from '../engine/simulation'
-import { createVisitorRun } from './visitorRun'
-import { HABIT_NAMES, planVisits } from './visits'
+import { checkPlan } from '../faults/faultPlan.ts'
+import type { FaultPlan } from '../faults/faultPlan.ts'
+import { runRoom } from '../engine/runRoom.ts'
+import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { decodeRun, encodeRun } from '../engine/runFile.ts'
+import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
+import { createVisitorRun } from './visitorRun.ts'
+import { HABIT_NAMES, planVisits } from './visits.ts'
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 const HOUR_MS = 3_600_000

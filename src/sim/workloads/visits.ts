@@ -3,8 +3,8 @@
  * combines habits, which are patterns of user behaviour that a room must tolerate. Each habit has
  * its own random stream, so adding one does not change the others.
  */
-import type { Fault } from '../faults/faultPlan'
-import { Random, streams } from '../engine/random'
+import type { Fault } from '../faults/faultPlan.ts'
+import { Random, streams } from '../engine/random.ts'
 
 /** The time that a browser gives a closing page to announce that its node is leaving. */
 const GOODBYE_MS = 300

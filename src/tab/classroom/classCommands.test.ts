@@ -3,7 +3,7 @@ import { toHex } from '#core/encoding/bytes'
 import { classMessageHash } from '#core/classroom/classSigning'
 import { signerAt } from '#core/testing/network'
 import { peerIdOfPublicKey } from '#node/peerIds'
-import { handleClassRequest, signForClass } from './classCommands'
+import { handleClassRequest, signForClass } from './classCommands.ts'
 
 const NETWORK = 'a'.repeat(64)
 const server = signerAt(9)

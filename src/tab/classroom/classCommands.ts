@@ -13,9 +13,9 @@ import { studentReportOf } from '#classHost/studentReport'
 import { NetworkFaultInjector } from '#classHost/runtime/networkFaultInjector'
 import { peerIdOfPublicKey } from '#node/peerIds'
 import { systemClock } from '#platform/systemClock'
-import { leaveThrough } from './leaveThrough'
-import { hostClass } from './tabClassHost'
-import type { KeyedStore, OpenedNode } from '../openNode'
+import { leaveThrough } from './leaveThrough.ts'
+import { hostClass } from './tabClassHost.ts'
+import type { KeyedStore, OpenedNode } from '../openNode.ts'
 
 const OK: ApiResult<null> = { ok: true, value: null }
 const UNAUTHORISED: ApiResult<null> = {

@@ -6,7 +6,7 @@
 import type { ApiResult } from '#shared/apiResult'
 import { AwakeClock } from '#node/awakeClock'
 import { goodbyeHelps } from '#node/recovery/goodbye'
-import type { OpenedNode } from '../openNode'
+import type { OpenedNode } from '../openNode.ts'
 
 /** Covers two dials of the new address. A dial of the old one that is still under way is cancelled. */
 const CONNECT_TIMEOUT_MS = 20_000

@@ -5,8 +5,8 @@ import { CLASS_CHANNEL, LOCAL_TEACHER_SECRET } from '#shared/classroom/classroom
 import { toHex } from '#core/encoding/bytes'
 import { classMessageHash } from '#core/classroom/classSigning'
 import { signerAt } from '#core/testing/network'
-import { handleClassRequest } from './classCommands'
-import { hostClass } from './tabClassHost'
+import { handleClassRequest } from './classCommands.ts'
+import { hostClass } from './tabClassHost.ts'
 
 const NETWORK = 'a'.repeat(64)
 const founder = signerAt(1)

@@ -13,9 +13,9 @@ import { INTERNAL_ERROR } from '#classHost/runtime/classMessages'
 import { createSuspendSwitch } from '#node/runtime/driver/suspendNode'
 import { forgetOriginGenesis } from '#platform/browser/originDb'
 import { systemClock } from '#platform/systemClock'
-import { forceRestartOf } from '../openNode'
-import type { OpenedNode } from '../openNode'
-import { openClassStorage } from './classStorage'
+import { forceRestartOf } from '../openNode.ts'
+import type { OpenedNode } from '../openNode.ts'
+import { openClassStorage } from './classStorage.ts'
 
 /** Length of the token that identifies a page, the same as on a server. */
 const TOKEN_BYTES = 16

@@ -1,7 +1,7 @@
 import 'fake-indexeddb/auto'
 import { deleteDB, openDB } from 'idb'
 import { beforeEach, expect, it, vi } from 'vitest'
-import { withChannelCache } from './channelCache'
+import { withChannelCache } from './channelCache.ts'
 
 const TEXTS = ['zero', 'one', 'two']
 const messages = (from: number, to: number, texts = TEXTS) =>

@@ -5,7 +5,7 @@ import type { Update } from '#shared/views/update'
 import type { Call, Session, Snapshot, WorkerCalls, WorkerMessage, WorkerOptions } from '#library/browser/messages'
 import { STOPPED } from '#library/failures'
 import type { LightNodeCalls, LightNodeSource } from '#library/nodeSource'
-import { failureOf } from '../startFailure'
+import { failureOf } from '../startFailure.ts'
 
 export interface LibraryNode {
   node: LightNodeSource

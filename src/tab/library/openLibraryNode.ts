@@ -28,11 +28,11 @@ import { createFollowerNetwork } from '#platform/libp2p/followerNetwork'
 import { createServerProbe } from '#platform/libp2p/serverProbe'
 import { MemoryStore } from '#platform/memoryStore'
 import { systemClock } from '#platform/systemClock'
-import { createIdentity } from '../identity'
-import { StartFailure } from '../startFailure'
-import { withChannelCache } from './channelCache'
-import type { LibraryNode } from './libraryService'
-import { readSlotJournals } from './slotJournals'
+import { createIdentity } from '../identity.ts'
+import { StartFailure } from '../startFailure.ts'
+import { withChannelCache } from './channelCache.ts'
+import type { LibraryNode } from './libraryService.ts'
+import { readSlotJournals } from './slotJournals.ts'
 
 declare const __APP_VERSION__: string
 

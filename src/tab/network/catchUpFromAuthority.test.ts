@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { catchUpFromAuthority } from './catchUpFromAuthority'
+import { catchUpFromAuthority } from './catchUpFromAuthority.ts'
 
 it.each([3_600_000, -3_600_000])('waits the usual time for the authority when the clock jumps by %i ms', ms => {
   vi.useFakeTimers()

@@ -6,7 +6,7 @@
 import type { NodeSlices } from '#shared/views/update'
 import { AwakeClock } from '#node/awakeClock'
 import type { PeerId } from '#node/ports'
-import type { DeferredNetwork } from './deferredNetwork'
+import type { DeferredNetwork } from './deferredNetwork.ts'
 
 /** How often to check whether the node has caught up. */
 const POLL_INTERVAL_MS = 500

@@ -8,11 +8,11 @@ import { fromHex, toHex } from '#core/encoding/bytes'
 import { decodeGenesis } from '#core/chain/genesis'
 import { networkIdOf } from '#core/crypto/signing'
 import { knownNetworks } from '#platform/browser/originDb'
-import { refuseNewerGenesis, refuseNewerRules } from './newerRoom'
-import type { ChosenNetwork } from './originNetwork'
-import { openOriginNetwork } from './originNetwork'
-import type { StorageWait } from '../storage/storageWait'
-import { trialNetwork } from '../testnetGenesis'
+import { refuseNewerGenesis, refuseNewerRules } from './newerRoom.ts'
+import type { ChosenNetwork } from './originNetwork.ts'
+import { openOriginNetwork } from './originNetwork.ts'
+import type { StorageWait } from '../storage/storageWait.ts'
+import { trialNetwork } from '../testnetGenesis.ts'
 
 /** @throws StartFailure if this page is too old for the network */
 export async function chooseNetwork(

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import type { Feed, Network, NetworkHandlers } from '#node/ports'
-import { DeferredNetwork } from './deferredNetwork'
+import { DeferredNetwork } from './deferredNetwork.ts'
 
 function setUp() {
   const inner = { feeds: [] as (Feed | null)[], handlers: null as NetworkHandlers | null }

@@ -10,7 +10,7 @@ import { equalBytes } from '#core/encoding/bytes'
 import { encodeMessage } from '#core/encoding/wire'
 import { RequestError } from '#node/ports'
 import type { Feed, Network, NetworkHandlers, PeerId, PeerLink } from '#node/ports'
-import { refuseNewerGenesis } from './newerRoom'
+import { refuseNewerGenesis } from './newerRoom.ts'
 
 /**
  * Timeout for a genesis request. A peer that has the genesis replies immediately, so a slow peer

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { neededPermissions, checkLocalNetworkPermission } from './localNetworkPermission'
+import { neededPermissions, checkLocalNetworkPermission } from './localNetworkPermission.ts'
 
 const LAN_RELAYS = ['/ip4/192.168.0.7/tcp/8080/ws']
 const fakePermissions = (states: Record<string, string>) => ({

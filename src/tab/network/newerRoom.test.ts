@@ -13,10 +13,10 @@ import { Genesis } from '#core/schema'
 import { RULES_VERSION } from '#core/state/version'
 import type { Network, PeerLink } from '#node/ports'
 import { originGenesis, rememberNetwork } from '#platform/browser/originDb'
-import { createIdentity } from '../identity'
-import { StorageWait } from '../storage/storageWait'
-import { chooseNetwork } from './chooseNetwork'
-import { DeferredNetwork } from './deferredNetwork'
+import { createIdentity } from '../identity.ts'
+import { StorageWait } from '../storage/storageWait.ts'
+import { chooseNetwork } from './chooseNetwork.ts'
+import { DeferredNetwork } from './deferredNetwork.ts'
 
 const NEWER = RULES_VERSION + 1
 const OUTDATED = {

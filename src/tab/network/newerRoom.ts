@@ -1,7 +1,7 @@
 import { decodeGenesis } from '#core/chain/genesis'
 import { newerRulesOf } from '#core/chain/newerRules'
 import { RULES_VERSION } from '#core/state/version'
-import { outdatedPage } from '../startFailure'
+import { outdatedPage } from '../startFailure.ts'
 
 /**
  * @param rulesVersion that of the room, or null if it is unknown

@@ -14,9 +14,9 @@ import { CONFLICT_STRATEGIES } from '#node/base/conflictStrategies'
 import type { Identity } from '#node/ports'
 import { isDenied } from '#platform/browser/idbErrors'
 import { forgetOriginGenesis, originGenesis, pendingFounder } from '#platform/browser/originDb'
-import { createIdentity } from '../identity'
-import { StartFailure } from '../startFailure'
-import { refuseNewerGenesis } from './newerRoom'
+import { createIdentity } from '../identity.ts'
+import { StartFailure } from '../startFailure.ts'
+import { refuseNewerGenesis } from './newerRoom.ts'
 
 export interface ChosenNetwork {
   networkId: string

@@ -1,7 +1,7 @@
 import type { StartOptions } from '#shared/api'
 import type { Limitation } from '#shared/views/diagnostics'
 import { openChannel } from '#platform/browser/openChannel'
-import { StartFailure } from '../startFailure'
+import { StartFailure } from '../startFailure.ts'
 
 const REMEDY = 'Allow cookies and site data for this address, then reload.'
 

@@ -10,7 +10,7 @@ import { PAGE_BYTES } from '#core/plots/romix'
 import { DOUBLE_ROUNDS, PAGE_WORDS, SALSA_STEPS } from '#core/plots/romixCode'
 import { PAGE_LEAVES } from '#core/plots/leafFunctions'
 import type { PageGenerator } from '#node/runtime/plots/plotFile'
-import { compileGpuProgram } from './gpuProgram'
+import { compileGpuProgram } from './gpuProgram.ts'
 
 /** Threads per workgroup. Each thread computes one page of the proof-of-space plot. */
 const WORKGROUP_SIZE = 64

@@ -10,7 +10,7 @@ import { leafOf, scoreOf } from '#core/plots/challenge'
 import { scanLeaves } from '#core/plots/scan'
 import { fillConstants, SCORE_OFFSETS } from '#core/plots/scoreCode'
 import type { LeafScanner } from '#node/runtime/plots/plotFile'
-import { compileGpuProgram } from './gpuProgram'
+import { compileGpuProgram } from './gpuProgram.ts'
 
 /** Threads per workgroup. Each thread scores one entry (leaf) of the proof-of-space plot. */
 const WORKGROUP_SIZE = 64

@@ -3,7 +3,7 @@ import type { NodeApi } from '#shared/api'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { NodeRuntime } from '#node/runtime/nodeRuntime'
 import { signFalseClaim } from '#node/social/falseClaim'
-import type { NodeLifecycle } from './nodeLifecycle'
+import type { NodeLifecycle } from './nodeLifecycle.ts'
 
 const LIGHT_NODE_NO_AGENT: ApiFailure = {
   ok: false,

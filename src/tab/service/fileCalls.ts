@@ -6,7 +6,7 @@ import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { NodeContents } from '#node/runtime/storage/nodeFile'
 import { storedIdentity } from '#node/storage/storedIdentity'
 import { agentIdText } from '#node/storage/watermarkFileName'
-import { changeKeyProtection } from '../storage/keyProtection'
+import { changeKeyProtection } from '../storage/keyProtection.ts'
 import {
   exportEarlierNetwork,
   exportStore,
@@ -17,12 +17,12 @@ import {
   verifyNodeFile,
   replaceKey,
   storeKeyInFreeSlot
-} from '../storage/nodeFiles'
-import type { OpenedNode } from '../openNode'
-import { removePlots } from '../plots/openPlots'
-import { failureOf } from '../startFailure'
-import { catchAsFailure } from './nodeLifecycle'
-import type { NodeLifecycle } from './nodeLifecycle'
+} from '../storage/nodeFiles.ts'
+import type { OpenedNode } from '../openNode.ts'
+import { removePlots } from '../plots/openPlots.ts'
+import { failureOf } from '../startFailure.ts'
+import { catchAsFailure } from './nodeLifecycle.ts'
+import type { NodeLifecycle } from './nodeLifecycle.ts'
 
 const MEMORY_ONLY: ApiFailure = {
   ok: false,

@@ -12,11 +12,11 @@ import type { NodeRuntime } from '#node/runtime/nodeRuntime'
 import { goodbyeHelps, isAwaitedByAuthority } from '#node/recovery/goodbye'
 import { enableLibp2pLogging } from '#platform/libp2p/logging'
 import { sayGoodbye } from '#platform/network/sayGoodbye'
-import { NonceReservation } from '../nonceReservation'
-import { openNode } from '../openNode'
-import type { KeyedStore, OpenedNode } from '../openNode'
-import { roomHistoryOf } from '../roomHistory'
-import { AgentInUseError, failureOf, LockedKeyError, startFailureOf } from '../startFailure'
+import { NonceReservation } from '../nonceReservation.ts'
+import { openNode } from '../openNode.ts'
+import type { KeyedStore, OpenedNode } from '../openNode.ts'
+import { roomHistoryOf } from '../roomHistory.ts'
+import { AgentInUseError, failureOf, LockedKeyError, startFailureOf } from '../startFailure.ts'
 
 /** How long a node that the user stops tries to reach the authority with its goodbye. */
 const GOODBYE_TIMEOUT_MS = 3000

@@ -1,8 +1,8 @@
 /** The calls that create and remove the networks that exist only in this browser. They need no node. */
 import type { NodeApi } from '#shared/api'
 import { forgetOriginGenesis } from '#platform/browser/originDb'
-import { createTestnet, eraseTestnet } from '../testnetStorage'
-import { catchAsFailure } from './nodeLifecycle'
+import { createTestnet, eraseTestnet } from '../testnetStorage.ts'
+import { catchAsFailure } from './nodeLifecycle.ts'
 
 export const testnetCalls = {
   createTestnet: (choice, name) => catchAsFailure(async () => ({ ok: true, value: await createTestnet(choice, name) })),

@@ -8,7 +8,7 @@ import { databaseName, MAX_SLOTS } from '#platform/browser/databaseName'
 import { openIdbStore } from '#platform/browser/idbStore'
 import { NO_OWNER_RECORD } from '#node/storage/store/backendStore'
 import type { Identity, NodeStore } from '#node/ports'
-import { exportStore, importIntoStore, verifyNodeFile } from './nodeFiles'
+import { exportStore, importIntoStore, verifyNodeFile } from './nodeFiles.ts'
 
 /**
  * Opens another agent's store for reading. Its signing watermark file is not opened, because

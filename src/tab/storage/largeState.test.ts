@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { MemoryStore } from '#platform/memoryStore'
 import { storeOldRoom } from '#scripts/test/fixtures/oldRoom'
-import { lacksLargeState } from './largeState'
+import { lacksLargeState } from './largeState.ts'
 
 const lacks = async (store: MemoryStore, bytes?: number) =>
   lacksLargeState(bytes, await store.loadChain('newest'), store)

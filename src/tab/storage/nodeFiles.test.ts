@@ -6,9 +6,9 @@ import { readKeyFile } from '#node/storage/keyFile'
 import { unlockStore } from '#node/storage/keyLock'
 import { storedIdentity } from '#node/storage/storedIdentity'
 import { MemoryStore } from '#platform/memoryStore'
-import { createIdentity } from '../identity'
-import { exportKeyFile, importIntoFreeSlot, replaceKey, storeKeyInFreeSlot } from './nodeFiles'
-import { openStore } from './openStore'
+import { createIdentity } from '../identity.ts'
+import { exportKeyFile, importIntoFreeSlot, replaceKey, storeKeyInFreeSlot } from './nodeFiles.ts'
+import { openStore } from './openStore.ts'
 
 const PASSPHRASE = 'correct horse'
 const ada = createIdentity('Ada')

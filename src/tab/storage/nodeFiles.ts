@@ -21,9 +21,9 @@ import type { Identity, NodeStore } from '#node/ports'
 import { examineDatabase } from '#platform/browser/idbLosses'
 import { rememberNetwork } from '#platform/browser/originDb'
 import { createWebCryptoFastVerifier } from '#platform/crypto/webCryptoFast'
-import { sealIdentity, sealRandomness } from './keyProtection'
-import { createIdentity } from '../identity'
-import { openSlotStore } from './openStore'
+import { sealIdentity, sealRandomness } from './keyProtection.ts'
+import { createIdentity } from '../identity.ts'
+import { openSlotStore } from './openStore.ts'
 
 /** How long an export waits for the block in progress to become final. */
 const SETTLE_TIMEOUT_MS = 10_000

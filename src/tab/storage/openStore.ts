@@ -18,7 +18,7 @@ import { takeSlot } from '#platform/browser/identitySlots'
 import type { HeldSlot, SlotRequest } from '#platform/browser/identitySlots'
 import { opfsWatermarks, opfsOwnerRecord } from '#platform/browser/externalFiles'
 import { MemoryStore } from '#platform/memoryStore'
-import { AgentInUseError, LockedKeyError, StartFailure } from '../startFailure'
+import { AgentInUseError, LockedKeyError, StartFailure } from '../startFailure.ts'
 
 const LOST_ON_RELOAD =
   'This agent exists in memory only and is lost when you reload or close the tab or restart the node.'

@@ -1,13 +1,13 @@
 /** Plans the attack of one run: from the start, or from a prefix. Chances are in permille. */
 import { faultsAllowed, type Attack, type Scenario } from '#shared/workbench/workbench'
 import type { Random } from '#sim/engine/random'
-import type { Protocol } from '../protocol'
-import { delayReplies, hideHolders, hideStep, hideWithTwins, release, restartInRace, starve } from './exploit'
-import { RandomNemesis } from './nemesis'
-import { idsOf, Plan, sample } from './plan'
-import type { Prefix } from './prefix'
-import { keepMisbehaving, mutate, outlast, STANDING_FAULTS } from './standingFaults'
-import { drawStyle, type Observations } from './style'
+import type { Protocol } from '../protocol.ts'
+import { delayReplies, hideHolders, hideStep, hideWithTwins, release, restartInRace, starve } from './exploit.ts'
+import { RandomNemesis } from './nemesis.ts'
+import { idsOf, Plan, sample } from './plan.ts'
+import type { Prefix } from './prefix.ts'
+import { keepMisbehaving, mutate, outlast, STANDING_FAULTS } from './standingFaults.ts'
+import { drawStyle, type Observations } from './style.ts'
 
 /** The times for which a run may be attacked. Most bugs need little, and short runs are cheaper. */
 const ATTACK_TIMES_MS = [1500, 2000, 2500, 5000]

@@ -4,9 +4,9 @@
  */
 import type { TracedMessage } from '#shared/workbench/workbench'
 import type { Random } from '#sim/engine/random'
-import type { RunResult } from '../run'
-import type { Prefix } from './prefix'
-import { roundIn, roundKeyOf } from './rounds'
+import type { RunResult } from '../run.ts'
+import type { Prefix } from './prefix.ts'
+import { roundIn, roundKeyOf } from './rounds.ts'
 
 /** Values from `nextValue()` in a scenario with a secret. */
 export const VALUE = /\b[a-z]\d{3,4}\b/g

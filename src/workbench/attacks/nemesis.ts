@@ -5,12 +5,12 @@
  * All chances are in permille.
  */
 import { LATENCY_MS, type Step } from '#shared/workbench/workbench'
-import { BROADCAST, type Action } from '../guest'
-import type { Nemesis } from '../run'
-import { VALUE } from './features'
-import type { Plan } from './plan'
-import { phaseOf } from './rounds'
-import type { Reaction, Style } from './style'
+import { BROADCAST, type Action } from '../guest.ts'
+import type { Nemesis } from '../run.ts'
+import { VALUE } from './features.ts'
+import type { Plan } from './plan.ts'
+import { phaseOf } from './rounds.ts'
+import type { Reaction, Style } from './style.ts'
 
 /** How long after the attack the last held messages may still be released. */
 const LATE_RELEASE_MS = 2000

@@ -4,9 +4,9 @@
  */
 import type { Attack } from '#shared/workbench/workbench'
 import type { Random } from '#sim/engine/random'
-import type { RunResult } from '../run'
-import { Features } from './features'
-import { prefixAt, type Prefix } from './prefix'
+import type { RunResult } from '../run.ts'
+import { Features } from './features.ts'
+import { prefixAt, type Prefix } from './prefix.ts'
 
 /** The most features of each kind. More would mean that the protocol puts data into its message types. */
 const MAX_FEATURES = 3000

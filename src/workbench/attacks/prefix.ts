@@ -5,9 +5,9 @@
  */
 import type { Fault, ProtocolSettings, Scenario, TracedMessage } from '#shared/workbench/workbench'
 import type { Random } from '#sim/engine/random'
-import type { RunResult } from '../run'
-import { roundIn, roundKeyOf } from './rounds'
-import type { Style } from './style'
+import type { RunResult } from '../run.ts'
+import { roundIn, roundKeyOf } from './rounds.ts'
+import type { Style } from './style.ts'
 
 export interface Prefix {
   /** The faults up to the step. */

@@ -1,8 +1,8 @@
 /** The faults that a run gets in advance, because they depend on no particular moment. Chances are in permille. */
 import { WORKBENCH_LIMITS, type Attack } from '#shared/workbench/workbench'
-import type { Condition } from '../conditions'
-import { idsOf, sample, type Plan } from './plan'
-import type { Reaction } from './style'
+import type { Condition } from '../conditions.ts'
+import { idsOf, sample, type Plan } from './plan.ts'
+import type { Reaction } from './style.ts'
 
 /**
  * The lengths of a fault that no protocol can outwait. The first exceeds the time in which nodes must

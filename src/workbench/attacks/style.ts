@@ -3,7 +3,7 @@
  * few moments for each, and uses no others (swarm testing: Groce and others, ISSTA 2012).
  * All chances are in permille.
  */
-import type { Plan } from './plan'
+import type { Plan } from './plan.ts'
 
 /** The typical lengths of a fault, from less than a usual timeout to several. */
 const FAULT_TIMES_MS = [300, 1000, 3000]

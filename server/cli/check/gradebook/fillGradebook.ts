@@ -1,12 +1,12 @@
 /** Puts the sure scores into the empty cells of a copy of the teacher's gradebook, and lists every other student. */
 import type { Cell } from '#shared/text/csvReader'
-import type { Grade } from '../../../library/protocolGrade'
-import { StartError } from '../../startError'
-import { describeScore, isSure, listed, TO_REVIEW, writeOutput } from '../checkOutput'
-import type { Gradebook } from './gradebookFile'
-import { studentFinder } from './matching'
-import type { Author } from './matching'
-import type { ListedStudent } from './platforms'
+import type { Grade } from '../../../library/protocolGrade.ts'
+import { StartError } from '../../startError.ts'
+import { describeScore, isSure, listed, TO_REVIEW, writeOutput } from '../checkOutput.ts'
+import type { Gradebook } from './gradebookFile.ts'
+import { studentFinder } from './matching.ts'
+import type { Author } from './matching.ts'
+import type { ListedStudent } from './platforms.ts'
 
 /** Canvas's marks for a student who is excused, or was not given the assignment. */
 const EXEMPT = /^\s*(?:EX|Excused|N\/A)\s*$/i

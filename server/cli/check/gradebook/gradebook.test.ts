@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { collectNotes, folderWith, zipOf } from '#server/testing/submissions'
-import { findSubmissions } from '../submissions/submissions'
-import { fillGradebook, verifyClass } from './fillGradebook'
-import { readGradebook } from './gradebookFile'
+import { findSubmissions } from '../submissions/submissions.ts'
+import { fillGradebook, verifyClass } from './fillGradebook.ts'
+import { readGradebook } from './gradebookFile.ts'
 
 /** Each file's text is its score out of 10. A question mark after it puts the score in doubt. */
 async function fill(table: string | Buffer, files, column?: string) {

@@ -3,10 +3,10 @@ import { isUtf8 } from 'node:buffer'
 import { readTable, separatorOf } from '#shared/text/csvReader'
 import type { Cell, Separator, TableRow } from '#shared/text/csvReader'
 import { documentFormatOf } from '#shared/text/fileText'
-import { StartError } from '../../startError'
-import { onDisk } from '../../submissions/submittedFiles'
-import { readClassList } from './platforms'
-import type { ClassList } from './platforms'
+import { StartError } from '../../startError.ts'
+import { onDisk } from '../../submissions/submittedFiles.ts'
+import { readClassList } from './platforms.ts'
+import type { ClassList } from './platforms.ts'
 
 /** The size of a gradebook that `quorumble check` fills in. It holds thousands of students with hundreds of grades. */
 const MAX_GRADEBOOK_BYTES = 16 * 1024 * 1024

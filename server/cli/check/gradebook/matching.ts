@@ -1,6 +1,6 @@
 /** Decides which students in a gradebook a submission belongs to. In doubt it matches nobody. */
-import type { Submission } from '../submissions/submissions'
-import type { ClassList, ListedStudent } from './platforms'
+import type { Submission } from '../submissions/submissions.ts'
+import type { ClassList, ListedStudent } from './platforms.ts'
 
 export type Author = Pick<Submission, 'student' | 'platformId' | 'layout'>
 

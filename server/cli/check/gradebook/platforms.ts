@@ -3,7 +3,7 @@
  * Canvas, and `gradingtable.php` and `importgradeslib.php` in Moodle's assignment module.
  */
 import type { Cell } from '#shared/text/csvReader'
-import { StartError } from '../../startError'
+import { StartError } from '../../startError.ts'
 
 export interface ListedStudent {
   /** Canvas's user id, or Moodle's participant number. */

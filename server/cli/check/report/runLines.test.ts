@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest'
 import type { Fault } from '#shared/workbench/workbench'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
 import { traceRun } from '#workbench/check'
-import { lastSteps } from './runLines'
-import { describeChange } from './stateChanges'
+import { lastSteps } from './runLines.ts'
+import { describeChange } from './stateChanges.ts'
 
 /** Every node sends a heartbeat every `ms`, and calls `tick` with the number of its heartbeats. */
 function report(tick: string, { rest = '', ms = 100, goal = 'value', faults = [] as Fault[] } = {}): string {

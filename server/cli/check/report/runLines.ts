@@ -1,8 +1,8 @@
 /** Prints the steps of a workbench run for `quorumble check`. */
 import type { RunTrace, Step, TracedMessage } from '#shared/workbench/workbench'
 import { alterationOf, callOf, head, notation, timeOf, unsigned } from '#shared/workbench/workbenchText'
-import { chooseStory, readSteps, repeatsFrom, type ReadStep } from './runStory'
-import { describeChange, isScalar } from './stateChanges'
+import { chooseStory, readSteps, repeatsFrom, type ReadStep } from './runStory.ts'
+import { describeChange, isScalar } from './stateChanges.ts'
 
 /** The most kinds of step that are listed as repeating in a run that stalled. */
 const SHOWN_REPEATS = 8

@@ -1,7 +1,7 @@
 /** Chooses the few steps of a failed workbench run that tell how it went wrong, without knowing the protocol. */
 import type { RunTrace, Step, TracedMessage } from '#shared/workbench/workbench'
 import { descriptorOf } from '#shared/workbench/workbenchFaults'
-import { isScalar, type Change } from './stateChanges'
+import { isScalar, type Change } from './stateChanges.ts'
 
 /** The steps in a story, which take about two lines each. A stall has fewer, because its report has further sections. */
 const STORY_STEPS = { failure: 16, stall: 10 }

@@ -1,9 +1,9 @@
 /** Reads the files of one attempt, and ranks them by how likely each is to be the protocol. */
 import { isTypeScript } from '#shared/contest/contestEntrants'
 import type { ProtocolFile } from '#shared/workbench/protocolFile'
-import type { OwnFile } from '../../submissions/attempts'
-import { CODE, COPY_SUFFIX, isHelper, isZip } from '../../submissions/submittedFiles'
-import { readProtocol } from './protocols'
+import type { OwnFile } from '../../submissions/attempts.ts'
+import { CODE, COPY_SUFFIX, isHelper, isZip } from '../../submissions/submittedFiles.ts'
+import { readProtocol } from './protocols.ts'
 
 /** The files of one student that `quorumble check` reads in search of the protocol. */
 const MAX_STUDENT_FILES = 200

@@ -1,5 +1,5 @@
 /** Matches the pattern of `--file` against the names that students and platforms really give a file. */
-import { CODE, COPY_SUFFIX } from '../../submissions/submittedFiles'
+import { CODE, COPY_SUFFIX } from '../../submissions/submittedFiles.ts'
 
 /** The regular expression for each sign that does not simply stand for itself. */
 const MEANINGS: Record<string, string> = {

@@ -1,13 +1,13 @@
 /** Chooses which of one student's files to grade: first the latest attempt, and then the protocol within it. */
 import { sharedFolder } from '#shared/contest/contestEntrants'
-import { attemptToGrade, mayHoldCode } from '../../submissions/attempts'
-import type { Attempt, OwnFile } from '../../submissions/attempts'
-import { RANK, readCandidates, USUAL_NAME } from './candidates'
-import type { Candidate } from './candidates'
-import { matcherOf } from './filePattern'
-import { beginsProtocol, PROTOCOLS } from './protocols'
-import type { Student } from '../../submissions/studentOfEntry'
-import { CODE, isHelper, isSupport, PROJECT_FOLDER } from '../../submissions/submittedFiles'
+import { attemptToGrade, mayHoldCode } from '../../submissions/attempts.ts'
+import type { Attempt, OwnFile } from '../../submissions/attempts.ts'
+import { RANK, readCandidates, USUAL_NAME } from './candidates.ts'
+import type { Candidate } from './candidates.ts'
+import { matcherOf } from './filePattern.ts'
+import { beginsProtocol, PROTOCOLS } from './protocols.ts'
+import type { Student } from '../../submissions/studentOfEntry.ts'
+import { CODE, isHelper, isSupport, PROJECT_FOLDER } from '../../submissions/submittedFiles.ts'
 
 /** A message about a missing protocol names this many of the files that are there. */
 const MAX_NAMED_FILES = 3

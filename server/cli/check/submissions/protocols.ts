@@ -2,11 +2,11 @@
 import { decodeTextFile, documentFormatOf } from '#shared/text/fileText'
 import { parseProtocolFile } from '#shared/workbench/protocolFile'
 import type { ProtocolFile } from '#shared/workbench/protocolFile'
-import { fileIn, stemOf } from '../../submissions/entries'
-import type { Entry } from '../../submissions/entries'
-import { CODE, isCodeOrZip, isSupport, isZip, OTHER_FORMAT } from '../../submissions/submittedFiles'
-import type { SubmittedFile } from '../../submissions/submittedFiles'
-import type { Work } from '../../submissions/work'
+import { fileIn, stemOf } from '../../submissions/entries.ts'
+import type { Entry } from '../../submissions/entries.ts'
+import { CODE, isCodeOrZip, isSupport, isZip, OTHER_FORMAT } from '../../submissions/submittedFiles.ts'
+import type { SubmittedFile } from '../../submissions/submittedFiles.ts'
+import type { Work } from '../../submissions/work.ts'
 
 /** The size of a file that `quorumble check` reads. It holds the longest protocol and its scenario in UTF-16. */
 const MAX_FILE_BYTES = 1024 * 1024

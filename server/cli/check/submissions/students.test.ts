@@ -4,7 +4,7 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { collectNotes, protocol, saved, zipOf } from '#server/testing/submissions'
 import type { Files } from '#server/testing/submissions'
-import { findSubmissions } from './submissions'
+import { findSubmissions } from './submissions.ts'
 
 const NAMES = ['ada', 'bo', 'cy', 'di']
 const idOf = (student: number): number => 101 + student

@@ -4,7 +4,7 @@ import { zipSync } from 'fflate'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { collectNotes, folderWith, protocol, rowsIn, saved, zipOf } from '#server/testing/submissions'
 import type { Files } from '#server/testing/submissions'
-import { findSubmissions } from './submissions'
+import { findSubmissions } from './submissions.ts'
 
 let notes: string[]
 beforeEach(() => void (notes = collectNotes()))

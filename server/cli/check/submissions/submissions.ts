@@ -1,10 +1,10 @@
 /** Finds the submissions that `quorumble check` grades. Every student gets at least one row. */
 import type { ProtocolFile } from '#shared/workbench/protocolFile'
 import { printError } from '#platform/server/output'
-import { readClass } from '../../submissions/classList'
-import type { Layout } from '../../submissions/layouts'
-import { chooseFiles } from './gradedFiles'
-import { PROTOCOLS } from './protocols'
+import { readClass } from '../../submissions/classList.ts'
+import type { Layout } from '../../submissions/layouts.ts'
+import { chooseFiles } from './gradedFiles.ts'
+import { PROTOCOLS } from './protocols.ts'
 
 export interface Submission {
   student: string

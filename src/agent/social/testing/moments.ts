@@ -1,8 +1,8 @@
 /** Fixtures for tests of an agent's social behaviour. */
 import { personalityOf } from '#core/opinions/personalities'
 import type { PersonalityType } from '#core/opinions/personalities'
-import type { SeenBacking } from '../../script/backing'
-import type { SeededRandom, OtherAgent, SeenAlliance, SeenMeme, SocialMoment } from '../view'
+import type { SeenBacking } from '../../script/backing.ts'
+import type { SeededRandom, OtherAgent, SeenAlliance, SeenMeme, SocialMoment } from '../view.ts'
 
 const hex = (digit: string): string => digit.repeat(64)
 

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { ClassAddress } from '#shared/classroom/classAddress'
   import { addressText as t } from '#app/i18n/class/classAddress'
-  import { addressWarning } from './addressWarning'
-  import type { ClassClient } from '../classClient.svelte'
-  import { Mirror } from '../teacher/mirror.svelte'
+  import { addressWarning } from './addressWarning.ts'
+  import type { ClassClient } from '../classClient.svelte.ts'
+  import { Mirror } from '../teacher/mirror.svelte.ts'
   import LocalLink from './LocalLink.svelte'
 
   /** Shows the address that students open, and lets the teacher choose another of the server's. */

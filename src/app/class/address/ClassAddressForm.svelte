@@ -1,6 +1,6 @@
 <script lang="ts">
   import { classText } from '#app/i18n/class/classroom'
-  import { resolveClassAddress } from './classAddress'
+  import { resolveClassAddress } from './classAddress.ts'
   import { VERBATIM } from '#app/ui/verbatim'
 
   /**

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { studentText } from '#app/i18n/class/student'
   import { useApp } from '#app/session/appContext'
-  import { studentLink } from '../../apps/studentLink'
+  import { studentLink } from '../../apps/studentLink.ts'
   import ClassAddressForm from './ClassAddressForm.svelte'
-  import { admission } from '../joining/admission.svelte'
-  import { leaveThrough } from '../joining/followClass'
-  import { returnUrl } from './returnUrl'
+  import { admission } from '../joining/admission.svelte.ts'
+  import { leaveThrough } from '../joining/followClass.ts'
+  import { returnUrl } from './returnUrl.ts'
 
   /**
    * Lets a student follow a server that has a new address. It must not be loaded lazily, because

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { resolveClassAddress, urlOfAddress } from './classAddress'
+import { resolveClassAddress, urlOfAddress } from './classAddress.ts'
 
 it.each(['192.168.1.5:8080', '192.168.1.5:8080.', ' http://192.168.1.5:8080/ ', '192.168.1.5：8080'])(
   'resolves the typed input “%s” to the address of the class',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { returnUrl } from './returnUrl'
+import { returnUrl } from './returnUrl.ts'
 
 const SECRETS = { token: 'T', code: 'OLD' }
 

@@ -4,7 +4,7 @@
   import { t } from '#app/i18n'
   import { appText } from '#app/i18n/room/apps'
   import { classAppText as text } from '#app/i18n/class/classApps'
-  import { appNote } from '../../apps/appNote'
+  import { appNote } from '../../apps/appNote.ts'
 
   interface Props {
     app: AppSummary

@@ -7,7 +7,7 @@
   import { t } from '#app/i18n'
   import FailedPart from '#app/ui/FailedPart.svelte'
   import { classAppText as text } from '#app/i18n/class/classApps'
-  import { fetchAppFile, readAppFile, sendAppCommand } from '../../apps/appRequests'
+  import { fetchAppFile, readAppFile, sendAppCommand } from '../../apps/appRequests.ts'
   import FileButton from '../../apps/FileButton.svelte'
   import TeacherAppRow from './TeacherAppRow.svelte'
 

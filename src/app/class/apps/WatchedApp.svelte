@@ -6,11 +6,11 @@
   import { classAppText } from '#app/i18n/class/classApps'
   import { declaredServer } from '#app/session/declaredServer'
   import ActionList from '../../apps/ActionList.svelte'
-  import { ActionLog } from '../../apps/actionLog.svelte'
+  import { ActionLog } from '../../apps/actionLog.svelte.ts'
   import AppFrame from '../../apps/AppFrame.svelte'
   import HostedFile from '../../apps/HostedFile.svelte'
   import ProjectorScale from '../../apps/ProjectorScale.svelte'
-  import { memberNames } from './memberNames'
+  import { memberNames } from './memberNames.ts'
 
   /** Shows one launch on a screen without a node. The teacher also gets the list of its actions. */
   let { app, board, place }: { app: RoomApp; board: ClassBoard; place: 'projector' | 'teacher' } = $props()

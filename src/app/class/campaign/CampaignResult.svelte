@@ -3,8 +3,8 @@
   import type { Campaign } from '#shared/classroom/campaign'
   import type { ClassBoard, Outcome } from '#shared/classroom/classroom'
   import { campaignText } from '#app/i18n/class/campaign'
-  import type { Lane } from '../experiments/resultDetails'
-  import { campaignRows, fullBarShare } from './campaignRows'
+  import type { Lane } from '../experiments/resultDetails.ts'
+  import { campaignRows, fullBarShare } from './campaignRows.ts'
   import CampaignTable from './CampaignTable.svelte'
 
   interface Props {

@@ -5,7 +5,7 @@
   import { avatarAt } from '#app/session/avatars/avatars'
   import Bar from '#app/ui/Bar.svelte'
   import FittedName from '../projector/FittedName.svelte'
-  import type { CampaignRow } from './campaignRows'
+  import type { CampaignRow } from './campaignRows.ts'
 
   /** Shows each candidate's tickets beside its share of the blocks. `fullShare` fills a bar. */
   let {

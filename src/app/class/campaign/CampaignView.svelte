@@ -2,7 +2,7 @@
   import type { Campaign } from '#shared/classroom/campaign'
   import type { ClassBoard } from '#shared/classroom/classroom'
   import { campaignText as text } from '#app/i18n/class/campaign'
-  import { campaignRows, fullBarShare } from './campaignRows'
+  import { campaignRows, fullBarShare } from './campaignRows.ts'
   import CampaignTable from './CampaignTable.svelte'
 
   /** The running campaign on the projector. A larger class takes two columns, unless the view `isNarrow`. */

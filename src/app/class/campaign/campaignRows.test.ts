@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { campaignRows, fullBarShare } from './campaignRows'
+import { campaignRows, fullBarShare } from './campaignRows.ts'
 
 const board = { namesHidden: false, server: { publicKey: 'server' } }
 const leaders = [

@@ -3,10 +3,10 @@
   import { withoutFences } from '#shared/classroom/questionParts'
   import { classText as c } from '#app/i18n/class/classroom'
   import FailedPart from '#app/ui/FailedPart.svelte'
-  import { correctAnswer } from '../boardText'
+  import { correctAnswer } from '../boardText.ts'
   import AnswerBars from '../questions/AnswerBars.svelte'
-  import { resultFacts, voteLanes } from './resultDetails'
-  import type { Lane } from './resultDetails'
+  import { resultFacts, voteLanes } from './resultDetails.ts'
+  import type { Lane } from './resultDetails.ts'
 
   /** Shows the class's predictions next to the observed outcome of the experiment. */
   let { board, outcome, question }: { board: ClassBoard; outcome: Outcome | null; question: ClassQuestion | null } =

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ClassQuestion, Outcome } from '#shared/classroom/classroom'
   import TermLinks from '../../ui/TermLinks.svelte'
-  import { resultText } from '../boardText'
-  import { FINDING_TERMS, predictionFeedback } from '../student/predictionFeedback'
+  import { resultText } from '../boardText.ts'
+  import { FINDING_TERMS, predictionFeedback } from '../student/predictionFeedback.ts'
 
   /** Shows a student whether their prediction was right, why, and the standard terms for it. */
   let { outcome, question, chosen }: { outcome: Outcome; question: ClassQuestion | null; chosen: number | null } =

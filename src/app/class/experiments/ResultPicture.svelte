@@ -3,7 +3,7 @@
   import type { Outcome } from '#shared/classroom/classroom'
   import Drawing from '#app/ui/drawing/Drawing.svelte'
   import { wordsOf } from '#app/ui/drawing/marks'
-  import { RESULT_HEIGHT, resultDrawing } from './resultDrawing'
+  import { RESULT_HEIGHT, resultDrawing } from './resultDrawing.ts'
 
   /** The drawing of an experiment's result, or `children` if it has none. */
   let { outcome, namesHidden, children }: { outcome: Outcome; namesHidden: boolean; children: Snippet } = $props()

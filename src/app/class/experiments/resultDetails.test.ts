@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { classText as c } from '#app/i18n/class/classroom'
 import { outlineText } from '#app/i18n/course/outline'
-import { headline, resultText } from '../boardText'
-import { discardedBlocksOf, resultFacts, voteLanes } from './resultDetails'
+import { headline, resultText } from '../boardText.ts'
+import { discardedBlocksOf, resultFacts, voteLanes } from './resultDetails.ts'
 
 const conclusive = finding => ({ state: 'conclusive', finding, answer: 0 })
 const times = { finals: 3, lastedMs: 20_000, usualMs: 2000, longestMs: 10_000, afterMs: 3000, convicted: 0 }

@@ -3,7 +3,7 @@ import type { Outcome } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
 import { classText as c } from '#app/i18n/class/classroom'
 import { hallText } from '#app/i18n/class/hall'
-import { serverHalfOf } from '../boardText'
+import { serverHalfOf } from '../boardText.ts'
 
 export interface Lane {
   label: string

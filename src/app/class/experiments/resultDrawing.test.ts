@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { wordsOf } from '#app/ui/drawing/marks'
-import { resultDrawing } from './resultDrawing'
+import { resultDrawing } from './resultDrawing.ts'
 
 const MAYA = { name: 'Maya', face: 1 }
 const OUTCOME = {

@@ -4,7 +4,7 @@
   import { studentText as s } from '#app/i18n/class/student'
   import { openClass } from '#app/session/openClass.svelte.js'
   import { VERBATIM } from '#app/ui/verbatim'
-  import { admission } from './admission.svelte'
+  import { admission } from './admission.svelte.ts'
   import NameForm from './NameForm.svelte'
 
   /** Asks for what the page lacks in order to enter the class: a name, and the code unless it has one. */

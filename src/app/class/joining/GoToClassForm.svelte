@@ -1,6 +1,6 @@
 <script lang="ts">
   import { classText } from '#app/i18n/class/classroom'
-  import { serverAbsent } from '../classTransport'
+  import { serverAbsent } from '../classTransport.ts'
   import ClassAddressForm from '../address/ClassAddressForm.svelte'
 
   /** Leads a student from a copy of the page that has no server to the address on the projector. */

@@ -1,6 +1,6 @@
 <script module lang="ts">
-  import { openClass } from '../../session/openClass.svelte'
-  import { forgetReturn, returning } from '../address/returnUrl'
+  import { openClass } from '../../session/openClass.svelte.ts'
+  import { forgetReturn, returning } from '../address/returnUrl.ts'
 
   openClass.typedName ||= returning('returning-as') ?? ''
 </script>
@@ -12,16 +12,16 @@
   import { studentText as s } from '#app/i18n/class/student'
   import { headcountOf } from '#core/classroom/hall'
   import { allowAwakeVideoOnTap } from '#app/ui/awakeVideo'
-  import { useOtherParts } from '../../room/otherParts'
-  import { expectsClass } from '../../session/openClass.svelte'
-  import { onTabClassEvent } from '../classTransport'
+  import { useOtherParts } from '../../room/otherParts.ts'
+  import { expectsClass } from '../../session/openClass.svelte.ts'
+  import { onTabClassEvent } from '../classTransport.ts'
   import EarlierResultsButton from '../student/EarlierResultsButton.svelte'
-  import { admission } from './admission.svelte'
+  import { admission } from './admission.svelte.ts'
   import ClassEntryForm from './ClassEntryForm.svelte'
-  import { greetEarly } from './earlyGreeting'
-  import { askAsNewcomer, showClass } from './lookForClass'
-  import { enterAs } from './ownPlace'
-  import { setPlaceClaim } from './placeClaim'
+  import { greetEarly } from './earlyGreeting.ts'
+  import { askAsNewcomer, showClass } from './lookForClass.ts'
+  import { enterAs } from './ownPlace.ts'
+  import { setPlaceClaim } from './placeClaim.ts'
 
   /** Starts a student's node: from the class's form, or by itself for a student whom the cookie identifies. */
   const { session } = useApp()

@@ -5,11 +5,11 @@
   import { getNamedRoom } from '#app/session/namedRoom.svelte.js'
   import { offeredCode } from '#app/session/offeredCode.svelte.js'
   import { openClass } from '#app/session/openClass.svelte.js'
-  import type { StudentClient } from '../student/studentClient.svelte'
-  import { admission } from './admission.svelte'
+  import type { StudentClient } from '../student/studentClient.svelte.ts'
+  import { admission } from './admission.svelte.ts'
   import ClassEntryForm from './ClassEntryForm.svelte'
-  import { classNameOf } from './className'
-  import { enterAs } from './ownPlace'
+  import { classNameOf } from './className.ts'
+  import { enterAs } from './ownPlace.ts'
 
   /** Offers the class to a tab that is in its room. For a visitor, this is one line. */
   let { client, board }: { client: StudentClient; board: ClassBoard } = $props()

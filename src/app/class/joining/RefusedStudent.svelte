@@ -1,10 +1,10 @@
 <script lang="ts">
   import { useApp } from '#app/session/appContext'
   import { studentText as s } from '#app/i18n/class/student'
-  import { classNameOf } from './className'
-  import { enterAs } from './ownPlace'
+  import { classNameOf } from './className.ts'
+  import { enterAs } from './ownPlace.ts'
   import NameForm from './NameForm.svelte'
-  import type { Student } from '../student/student.svelte'
+  import type { Student } from '../student/student.svelte.ts'
 
   /** Says why the class refuses this page. In a closed or full class, a student can still ask for their place. */
   let { student, refusal }: { student: Student; refusal: { code: string; message: string } } = $props()

@@ -2,7 +2,7 @@
   import { useApp } from '#app/session/appContext'
   import { volunteerText as v } from '#app/i18n/class/volunteer'
   import { eraseAgent } from '#app/session/node/replaceNode'
-  import type { StudentClient } from '../student/studentClient.svelte'
+  import type { StudentClient } from '../student/studentClient.svelte.ts'
 
   /** Replaces a student's penalised agent with a new one that keeps the student's name, place and answers. */
   let { client }: { client: StudentClient } = $props()

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { useApp } from '#app/session/appContext'
   import { studentText } from '#app/i18n/class/student'
-  import type { StudentClient } from '../student/studentClient.svelte'
+  import type { StudentClient } from '../student/studentClient.svelte.ts'
 
   /** Both sides of a change of device: the new page asks for the place, and the earlier one can hand it over. */
   let { client }: { client: StudentClient } = $props()

@@ -4,8 +4,8 @@
   import { useApp } from '#app/session/appContext'
   import { eraseAgent } from '#app/session/node/replaceNode'
   import Dialog from '#app/ui/Dialog.svelte'
-  import { admission } from './admission.svelte'
-  import { forgetStudent } from './ownPlace'
+  import { admission } from './admission.svelte.ts'
+  import { forgetStudent } from './ownPlace.ts'
 
   /** Lets the next user of a shared computer leave this student's place, and return to the class's form. */
   let { me }: { me: ClassStudent } = $props()

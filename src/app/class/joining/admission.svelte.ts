@@ -3,7 +3,7 @@ import { CODE_ALPHABET, CODE_LENGTH, normaliseCode } from '#shared/classroom/cla
 import type { ClassArrival } from '#shared/classroom/group'
 import { browserStorage, loadJson, saveJson } from '#app/session/browserStorage'
 import { offeredCode, setOfferedCode } from '#app/session/offeredCode.svelte.js'
-import { findClass } from './findClass'
+import { findClass } from './findClass.ts'
 
 const STORAGE_KEY = 'quorumble.class.code'
 

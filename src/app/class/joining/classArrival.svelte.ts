@@ -2,8 +2,8 @@
 import { untrack } from 'svelte'
 import { parseRoute } from '#app/session/navigation/routes'
 import type { Session } from '#app/session/session.svelte.js'
-import { askAsNewcomer, showClass } from './lookForClass'
-import { expectsClass, openClass } from '../../session/openClass.svelte'
+import { askAsNewcomer, showClass } from './lookForClass.ts'
+import { expectsClass, openClass } from '../../session/openClass.svelte.ts'
 // Importing the screen here loads it together with the request's code.
 import './JoinClassScreen.svelte'
 

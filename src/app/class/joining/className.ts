@@ -1,7 +1,7 @@
 /** Remembers the name that this tab's student has typed for the class. The node knows only the name on the chain. */
 import type { Hex } from '#shared/hex'
 import { browserStorage, loadFields, loadJson, saveJson } from '#app/session/browserStorage'
-import { MAX_NAMED_KEYS } from './namedKeys'
+import { MAX_NAMED_KEYS } from './namedKeys.ts'
 
 const STORAGE_KEY = 'quorumble.class.name'
 

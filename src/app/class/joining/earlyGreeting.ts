@@ -5,7 +5,7 @@
 import type { ClassUpdate } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
 import type { TabNode } from '#app/session/node/tabNode.svelte.js'
-import { greetWithCode, signatureIn } from './greeting'
+import { greetWithCode, signatureIn } from './greeting.ts'
 
 /** The retry delay while the node is starting and cannot sign its first message yet. */
 export const STARTUP_RETRY_MS = 50

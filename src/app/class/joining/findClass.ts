@@ -2,7 +2,7 @@
 import type { ClassUpdate } from '#shared/classroom/classroom'
 import { declaredServer } from '#app/session/declaredServer'
 import { getNamedRoom } from '#app/session/namedRoom.svelte.js'
-import { askClass } from '../classTransport'
+import { askClass } from '../classTransport.ts'
 
 /** A node waits for this request before it starts, and on a static host nobody may answer, so the timeout is short. */
 const REQUEST_TIMEOUT_MS = 5000

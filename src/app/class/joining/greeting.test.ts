@@ -28,13 +28,13 @@ function respond(_url: URL, { body, headers }: { body?: string; headers: Record<
 async function openTab() {
   vi.resetModules()
   vi.stubGlobal('sessionStorage', fakeStorage())
-  const { classNameOf } = await import('./className')
-  const { greetClass } = await import('./greeting')
+  const { classNameOf } = await import('./className.ts')
+  const { greetClass } = await import('./greeting.ts')
   const name = () => classNameOf(KEY) ?? 'Moth-42'
   const sign = async (text: string) => ({ text, publicKey: KEY, signature: '' })
   return {
-    ...(await import('./admission.svelte')),
-    ...(await import('./ownPlace')),
+    ...(await import('./admission.svelte.ts')),
+    ...(await import('./ownPlace.ts')),
     ...(await import('#app/session/offeredCode.svelte.js')),
     greet: () => greetClass({ networkId: ROOM, aheadMs: 0, name, sign }, KEY)
   }

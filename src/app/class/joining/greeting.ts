@@ -6,12 +6,12 @@ import type { Hex } from '#shared/hex'
 import { browserStorage } from '#app/session/browserStorage'
 import { getNamedRoom, rememberNamedRoom } from '#app/session/namedRoom.svelte.js'
 import { offeredCode } from '#app/session/offeredCode.svelte.js'
-import { rejectionOf, request } from '../student/studentRequest'
-import { admission } from './admission.svelte'
-import { rememberClassName } from './className'
-import { isNamedKey } from './namedKeys'
-import { forgetStudent } from './ownPlace'
-import { getPlaceClaim, setPlaceClaim } from './placeClaim'
+import { rejectionOf, request } from '../student/studentRequest.ts'
+import { admission } from './admission.svelte.ts'
+import { rememberClassName } from './className.ts'
+import { isNamedKey } from './namedKeys.ts'
+import { forgetStudent } from './ownPlace.ts'
+import { getPlaceClaim, setPlaceClaim } from './placeClaim.ts'
 
 /** Who greets which class. */
 export interface Greeter {

@@ -3,9 +3,9 @@ import type { ClassUpdate } from '#shared/classroom/classroom'
 import { declaredServer } from '#app/session/declaredServer'
 import type { ClassPresence } from '#app/session/environment'
 import { openClass } from '#app/session/openClass.svelte.js'
-import { serverAbsent } from '../classTransport'
-import { admission } from './admission.svelte'
-import { findClass } from './findClass'
+import { serverAbsent } from '../classTransport.ts'
+import { admission } from './admission.svelte.ts'
+import { findClass } from './findClass.ts'
 
 /** Asks the host, and checks the secret of a link on the way. */
 export async function askAsNewcomer(): Promise<ClassUpdate | null> {

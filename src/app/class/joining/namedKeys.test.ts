@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { fakeStorage } from '#app/testing/fakeStorage'
-import { isNamedKey, MAX_NAMED_KEYS, rememberNamedKey } from './namedKeys'
+import { isNamedKey, MAX_NAMED_KEYS, rememberNamedKey } from './namedKeys.ts'
 
 it('remembers each tab’s key, and forgets the one that was used longest ago', () => {
   const storage = fakeStorage()

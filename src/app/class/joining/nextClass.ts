@@ -2,11 +2,11 @@
 import type { Status } from '#shared/views/status'
 import { displayNameOf } from '#app/session/displayName'
 import type { Session } from '#app/session/session.svelte.js'
-import { admission } from './admission.svelte'
-import { classNameOf, rememberClassName } from './className'
-import { findClass } from './findClass'
-import { rememberNamedRoom } from '../../session/namedRoom.svelte'
-import { openClass } from '../../session/openClass.svelte'
+import { admission } from './admission.svelte.ts'
+import { classNameOf, rememberClassName } from './className.ts'
+import { findClass } from './findClass.ts'
+import { rememberNamedRoom } from '../../session/namedRoom.svelte.ts'
+import { openClass } from '../../session/openClass.svelte.ts'
 
 /** Joins the server's new room. Its class has a new code, for which the page then asks, and the student keeps their name. */
 export async function joinNextClass({ settings, tab }: Session, status: Status): Promise<void> {

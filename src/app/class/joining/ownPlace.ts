@@ -3,10 +3,10 @@ import type { Hex } from '#shared/hex'
 import { browserStorage } from '#app/session/browserStorage'
 import { forgetNamedRoom, rememberNamedRoom } from '#app/session/namedRoom.svelte.js'
 import { openClass } from '#app/session/openClass.svelte.js'
-import { admission } from './admission.svelte'
-import { forgetClassName, rememberClassName } from './className'
-import { forgetNamedKey } from './namedKeys'
-import { setPlaceClaim } from './placeClaim'
+import { admission } from './admission.svelte.ts'
+import { forgetClassName, rememberClassName } from './className.ts'
+import { forgetNamedKey } from './namedKeys.ts'
+import { setPlaceClaim } from './placeClaim.ts'
 
 /** Call this when a student submits their name, so that the next greeting asks for a place under it. */
 export function enterAs(name: string, networkId: Hex): void {

@@ -13,8 +13,8 @@
   import { browserStorage } from '#app/session/browserStorage'
   import { HAND_PLAY_HREF } from '#app/session/navigation/routes'
   import { pickedFiles } from '#app/ui/pickedFiles'
-  import { labelOf, readAgentFiles, refusalOf } from './agentFiles'
-  import type { MatchLine } from './matchLine'
+  import { labelOf, readAgentFiles, refusalOf } from './agentFiles.ts'
+  import type { MatchLine } from './matchLine.ts'
 
   interface Props {
     line: MatchLine

@@ -3,8 +3,8 @@
   import { matchText } from '#app/i18n/agent/match'
   import { classMatchText } from '#app/i18n/class/classMatch'
   import MatchViewer from '#app/room/match/MatchViewer.svelte'
-  import { LatestRound } from './latestRound.svelte'
-  import { MatchLine } from './matchLine'
+  import { LatestRound } from './latestRound.svelte.ts'
+  import { MatchLine } from './matchLine.ts'
   import MatchPodium from './MatchPodium.svelte'
 
   /** Plays the first seed of the latest round on the projector, and ends on its podium. */

@@ -4,10 +4,10 @@
   import { classMatchText } from '#app/i18n/class/classMatch'
   import { useApp } from '#app/session/appContext'
   import FailedPart from '#app/ui/FailedPart.svelte'
-  import type { StudentClient } from '../student/studentClient.svelte'
+  import type { StudentClient } from '../student/studentClient.svelte.ts'
   import HandInForm from './HandInForm.svelte'
-  import { MatchLine } from './matchLine'
-  import { rankedRounds } from './rankedRounds'
+  import { MatchLine } from './matchLine.ts'
+  import { rankedRounds } from './rankedRounds.ts'
 
   /** The match in a student's class panel. The place waits for a press, so that it does not spoil the podium. */
   let { board, match, client }: { board: ClassBoard; match: MatchView; client: StudentClient } = $props()

@@ -6,8 +6,8 @@
   import { classMatchText } from '#app/i18n/class/classMatch'
   import MatchViewer from '#app/room/match/MatchViewer.svelte'
   import { saveMatch } from '#app/room/match/saveMatch'
-  import { LatestRound } from './latestRound.svelte'
-  import type { MatchLine } from './matchLine'
+  import { LatestRound } from './latestRound.svelte.ts'
+  import type { MatchLine } from './matchLine.ts'
 
   /** A student's place in the latest round, and its first seed with the student's own log. */
   let { line, board }: { line: MatchLine; board: ClassBoard } = $props()

@@ -5,9 +5,9 @@
   import { groupByAgent } from '#shared/contest/contestEntrants'
   import { classMatchText } from '#app/i18n/class/classMatch'
   import { pickedFiles } from '#app/ui/pickedFiles'
-  import { labelOf, readAgentFiles, refusalOf } from './agentFiles'
-  import { LOST } from './matchLine'
-  import type { MatchLine } from './matchLine'
+  import { labelOf, readAgentFiles, refusalOf } from './agentFiles.ts'
+  import { LOST } from './matchLine.ts'
+  import type { MatchLine } from './matchLine.ts'
 
   /** Adds the teacher's files to the match, and names each one that it does not add. */
   let { line, entries }: { line: MatchLine; entries: EntryList['entries'] } = $props()

@@ -8,8 +8,8 @@
   import MatchRanking from '#app/room/match/saved/MatchRanking.svelte'
   import { saveMatch } from '#app/room/match/saveMatch'
   import { saveFile } from '#app/ui/saveFile'
-  import { LatestRound } from './latestRound.svelte'
-  import type { MatchLine } from './matchLine'
+  import { LatestRound } from './latestRound.svelte.ts'
+  import type { MatchLine } from './matchLine.ts'
 
   /** The ranking of the latest round, with its CSV and its saved match. */
   let { line, board, round }: { line: MatchLine; board: ClassBoard; round: number } = $props()

@@ -4,9 +4,9 @@ import type { Entrant } from '#shared/contest/contest'
 import type { MatchResults } from '#shared/match/match'
 import type { SavedMatch } from '#shared/match/matchFile'
 import { avatarsOf } from '#app/room/match/entryAvatars'
-import { LOST } from './matchLine'
-import type { MatchLine } from './matchLine'
-import { joinResults } from './roundResults'
+import { LOST } from './matchLine.ts'
+import type { MatchLine } from './matchLine.ts'
+import { joinResults } from './roundResults.ts'
 
 /** The pause before the results are requested again from a class that has not answered. */
 const RETRY_MS = 3000

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { piecesOf } from './matchLine'
+import { piecesOf } from './matchLine.ts'
 
 it.each(['a', '"', '語', '😀', '\u0001'])(
   'cuts a long request of %j into pieces that fit a class’s message',

@@ -6,7 +6,7 @@ import { parseJson } from '#shared/parse'
 import type { Result } from '#core/result'
 import { classMatchText } from '#app/i18n/class/classMatch'
 import { newRequestId, repeatWhileLost } from '#app/session/repeatRequest'
-import { askClass } from '../classTransport'
+import { askClass } from '../classTransport.ts'
 
 /** The most bytes of a request in one message, which leaves room for the rest of the message. */
 const MAX_PIECE_BYTES = 15_000

@@ -14,9 +14,9 @@ import { DEFAULT_MATCH } from '#shared/match/rules'
 import { matchText } from '#app/i18n/agent/match'
 import { fetchHouseField } from '#app/room/match/houseField'
 import { MatchRun } from '#app/room/match/matchRun.svelte.js'
-import { LOST } from './matchLine'
-import type { MatchLine } from './matchLine'
-import { splitResults } from './roundResults'
+import { LOST } from './matchLine.ts'
+import type { MatchLine } from './matchLine.ts'
+import { splitResults } from './roundResults.ts'
 
 /** With fewer entries, the house agents play too, so that there are rivals to beat and to learn from. */
 export const MIN_FIELD = 6

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { fail, ok } from '#core/result'
-import { MatchReferee } from './matchReferee.svelte'
+import { MatchReferee } from './matchReferee.svelte.ts'
 
 const workers = vi.hoisted(() => ({ starts: 0, failures: 0 }))
 vi.mock('#app/room/match/matchRun.svelte.js', () => ({

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { MatchResults } from '#shared/match/match'
-import { joinResults, splitResults } from './roundResults'
+import { joinResults, splitResults } from './roundResults.ts'
 
 const NAMES = ['Moth', 'Wren']
 const problemOf = (name: string) => ({ part: 'script' as const, line: 1, message: `secret error of ${name}` })

@@ -5,9 +5,9 @@
   import { hallText } from '#app/i18n/class/hall'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { avatarAt, UNKNOWN_AVATAR } from '#app/session/avatars/avatars'
-  import { eyesOf, serverAsStudent, stateText } from '../boardText'
+  import { eyesOf, serverAsStudent, stateText } from '../boardText.ts'
   import FittedName from './FittedName.svelte'
-  import { MAX_NAMED_SEATS, RING_RADIUS, ringLayout } from './hallLayout'
+  import { MAX_NAMED_SEATS, RING_RADIUS, ringLayout } from './hallLayout.ts'
 
   /**
    * The committee on a ring, with the latest change of seat in its centre. A seat keeps its position.

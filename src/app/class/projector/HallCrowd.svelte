@@ -4,8 +4,8 @@
   import { hallText } from '#app/i18n/class/hall'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { avatarAt } from '#app/session/avatars/avatars'
-  import { eyesOf } from '../boardText'
-  import { crowdLayout } from './hallLayout'
+  import { eyesOf } from '../boardText.ts'
+  import { crowdLayout } from './hallLayout.ts'
 
   /**
    * Every student as a face in a fixed place. With `marksSeated`, those on the committee leave a dot

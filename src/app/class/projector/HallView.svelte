@@ -4,7 +4,7 @@
   import { hallText } from '#app/i18n/class/hall'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { avatarAt } from '#app/session/avatars/avatars'
-  import { eyesOf, msUntil } from '../boardText'
+  import { eyesOf, msUntil } from '../boardText.ts'
   import CommitteeRing from './CommitteeRing.svelte'
   import FittedName from './FittedName.svelte'
   import HallCrowd from './HallCrowd.svelte'

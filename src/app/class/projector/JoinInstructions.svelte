@@ -5,8 +5,8 @@
   import QrCode from '#app/ui/QrCode.svelte'
   import { addressText } from '#app/i18n/class/classAddress'
   import { classText as c } from '#app/i18n/class/classroom'
-  import { addressWarning } from '../address/addressWarning'
-  import { urlOfAddress } from '../address/classAddress'
+  import { addressWarning } from '../address/addressWarning.ts'
+  import { urlOfAddress } from '../address/classAddress.ts'
   import LocalLink from '../address/LocalLink.svelte'
 
   /**

@@ -4,7 +4,7 @@
   import { classText as c } from '#app/i18n/class/classroom'
   import { splitAppText } from '#app/i18n/class/splitApp'
   import FailedPart from '#app/ui/FailedPart.svelte'
-  import { quorumHindrance } from '../boardText'
+  import { quorumHindrance } from '../boardText.ts'
   import ClassChain from './ClassChain.svelte'
   import StudentGrid from './StudentGrid.svelte'
 

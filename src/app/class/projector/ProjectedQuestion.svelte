@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ClassBoard, ClassQuestion } from '#shared/classroom/classroom'
   import { withoutFences } from '#shared/classroom/questionParts'
-  import { answeredText } from '../boardText'
-  import { letterOf } from '../questions/letterOf'
+  import { answeredText } from '../boardText.ts'
+  import { letterOf } from '../questions/letterOf.ts'
 
   /**
    * The open question on the projector. While its experiment runs, the heading describes the

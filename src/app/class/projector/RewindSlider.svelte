@@ -4,7 +4,7 @@
   import { classText as c } from '#app/i18n/class/classroom'
   import { teacherText } from '#app/i18n/class/teacherScreen'
   import { saveFile } from '#app/ui/saveFile'
-  import type { ClassHistory } from '../classHistory.svelte'
+  import type { ClassHistory } from '../classHistory.svelte.ts'
 
   /**
    * A slider over the last minutes of the class. `at` is the selected time, or null for the

@@ -4,9 +4,9 @@
   import { classText as c } from '#app/i18n/class/classroom'
   import { rosterText } from '#app/i18n/class/roster'
   import { avatarAt } from '#app/session/avatars/avatars'
-  import { eyesOf, serverAsStudent, stateText } from '../boardText'
+  import { eyesOf, serverAsStudent, stateText } from '../boardText.ts'
   import FittedName from './FittedName.svelte'
-  import { fitGrid } from './gridLayout'
+  import { fitGrid } from './gridLayout.ts'
 
   /**
    * A grid of students with their avatars and names, which grows or shrinks to fill its container.

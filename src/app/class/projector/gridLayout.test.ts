@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { fitGrid } from './gridLayout'
+import { fitGrid } from './gridLayout.ts'
 
 /** The space for the students during an experiment on a 1280 × 720 projector. */
 const BOX = { width: 1200, height: 380 }

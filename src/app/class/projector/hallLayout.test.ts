@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { crowdLayout, MAX_NAMED_SEATS, ringLayout } from './hallLayout'
+import { crowdLayout, MAX_NAMED_SEATS, ringLayout } from './hallLayout.ts'
 
 it('keeps the faces on a ring apart, and the names on each side a line apart', () => {
   for (let count = 4; count <= MAX_NAMED_SEATS; count++) {

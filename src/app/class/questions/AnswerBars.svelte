@@ -3,7 +3,7 @@
   import { MAX_LISTED_STUDENTS } from '#core/classroom/hall'
   import { classText as c } from '#app/i18n/class/classroom'
   import { hallText } from '#app/i18n/class/hall'
-  import { letterOf } from './letterOf'
+  import { letterOf } from './letterOf.ts'
 
   /**
    * The options of a question, with a bar for each once the results are shown. The bars share a

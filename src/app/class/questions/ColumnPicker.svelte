@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { editorText } from '#app/i18n/class/questionEditor'
-  import type { UnclearTable } from './reading'
-  import { suggestedRoles, withHeadings, type ColumnRole } from './tableColumns'
+  import type { UnclearTable } from './reading.ts'
+  import { suggestedRoles, withHeadings, type ColumnRole } from './tableColumns.ts'
 
   /** Lets the teacher say what each column of a table holds. Use `{#key}` for another table. */
   let { table, onpick }: { table: UnclearTable; onpick: (text: string) => void } = $props()

@@ -2,11 +2,11 @@
   import type { OwnQuestion } from '#shared/classroom/classroom'
   import { partsOf } from '#shared/classroom/questionParts'
   import { editorText } from '#app/i18n/class/questionEditor'
-  import { withExamples } from './keyExamples'
+  import { withExamples } from './keyExamples.ts'
   import MarkedAnswers from './MarkedAnswers.svelte'
   import QuestionDetails from './QuestionDetails.svelte'
   import type { QuestionProblem } from '#shared/classroom/questionProblems'
-  import { isProblem, type KeyChoice } from './reading'
+  import { isProblem, type KeyChoice } from './reading.ts'
 
   interface Props {
     choices: readonly KeyChoice[]

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { OwnQuestion } from '#shared/classroom/classroom'
   import { editorText } from '#app/i18n/class/questionEditor'
-  import { letterOf } from './letterOf'
+  import { letterOf } from './letterOf.ts'
 
   /** Lists a question's answers for the teacher, with the correct one marked. */
   let { question }: { question: OwnQuestion } = $props()

@@ -4,11 +4,11 @@
   import { partsOf } from '#shared/classroom/questionParts'
   import { editorText as q } from '#app/i18n/class/questionEditor'
   import { returnFocus } from '#app/ui/returnFocus'
-  import type { ClassClient } from '../classClient.svelte'
-  import { letterOf } from './letterOf'
+  import type { ClassClient } from '../classClient.svelte.ts'
+  import { letterOf } from './letterOf.ts'
   import QuestionDetails from './QuestionDetails.svelte'
   import QuestionEditor from './QuestionEditor.svelte'
-  import { loadUnsaved } from './unsavedText'
+  import { loadUnsaved } from './unsavedText.ts'
 
   interface Props {
     client: ClassClient

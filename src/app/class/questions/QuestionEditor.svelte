@@ -5,14 +5,14 @@
   import type { OwnQuestion } from '#shared/classroom/classroom'
   import { editorText as q } from '#app/i18n/class/questionEditor'
   import { pickedFiles } from '#app/ui/pickedFiles'
-  import type { ClassClient } from '../classClient.svelte'
+  import type { ClassClient } from '../classClient.svelte.ts'
   import ColumnPicker from './ColumnPicker.svelte'
   import KeyPicker from './KeyPicker.svelte'
-  import { checkQuestions, formatQuestions } from './parseQuestions'
-  import { readQuestionFile } from './questionFile'
+  import { checkQuestions, formatQuestions } from './parseQuestions.ts'
+  import { readQuestionFile } from './questionFile.ts'
   import QuestionPreview from './QuestionPreview.svelte'
-  import { isProblem } from './reading'
-  import { loadUnsaved, storeUnsaved, type Base } from './unsavedText'
+  import { isProblem } from './reading.ts'
+  import { loadUnsaved, storeUnsaved, type Base } from './unsavedText.ts'
 
   interface Props {
     client: ClassClient

@@ -6,7 +6,7 @@
   import MarkedAnswers from './MarkedAnswers.svelte'
   import QuestionDetails from './QuestionDetails.svelte'
   import type { QuestionProblem } from '#shared/classroom/questionProblems'
-  import { isProblem } from './reading'
+  import { isProblem } from './reading.ts'
 
   interface Props {
     entries: readonly (OwnQuestion | QuestionProblem)[]

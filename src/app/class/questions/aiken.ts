@@ -1,7 +1,7 @@
 /** Reads Moodle's Aiken format: a question, its lettered answers and a line "ANSWER: B". Answers are taken literally. */
-import { letterOf } from './letterOf'
-import type { Reading, ReadQuestion } from './reading'
-import { readQuestion, tidied } from './textLines'
+import { letterOf } from './letterOf.ts'
+import type { Reading, ReadQuestion } from './reading.ts'
+import { readQuestion, tidied } from './textLines.ts'
 
 const ANSWER = /^([A-Z])[.)] (.+)$/
 const KEY = /^ANSWER: ?([A-Z])$/i

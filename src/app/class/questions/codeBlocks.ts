@@ -1,8 +1,8 @@
 /** Finds the code in a question, which must keep its lines and must not be taken for answers. */
 import { withCode } from '#shared/classroom/questionParts'
-import { isProblem, problem } from './reading'
-import type { Reading, ReadQuestion } from './reading'
-import { asks, isStatement, readAnswer, readAnswerKey, readQuestion, tidied } from './textLines'
+import { isProblem, problem } from './reading.ts'
+import type { Reading, ReadQuestion } from './reading.ts'
+import { asks, isStatement, readAnswer, readAnswerKey, readQuestion, tidied } from './textLines.ts'
 
 /** The lines of a text from `start` up to `end`, which is excluded. */
 interface CodeBlock {

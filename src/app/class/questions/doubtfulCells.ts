@@ -4,7 +4,7 @@
  */
 import { DOUBTS, markOf } from '#shared/classroom/questionProblems'
 import type { Doubt, QuestionProblem } from '#shared/classroom/questionProblems'
-import { problem } from './reading'
+import { problem } from './reading.ts'
 
 export const marked = (doubt: Doubt, text: string): string => (text.trim() === '' ? text : `${markOf(doubt)} ${text}`)
 

@@ -1,9 +1,9 @@
 /** Checks that a question which can be read in two ways is either read rightly or shown to be in doubt. */
 import { describe, expect, it } from 'vitest'
-import { withExamples } from './keyExamples'
-import { checkQuestions } from './parseQuestions'
-import { isProblem } from './reading'
-import { suggestedRoles } from './tableColumns'
+import { withExamples } from './keyExamples.ts'
+import { checkQuestions } from './parseQuestions.ts'
+import { isProblem } from './reading.ts'
+import { suggestedRoles } from './tableColumns.ts'
 
 /** A bar stands for a line break. */
 const check = (text: string) => checkQuestions(text.replaceAll('|', '\n'))

@@ -2,8 +2,8 @@
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { withCode } from '#shared/classroom/questionParts'
-import { letterOf } from './letterOf'
-import { formatQuestions, parseQuestions } from './parseQuestions'
+import { letterOf } from './letterOf.ts'
+import { formatQuestions, parseQuestions } from './parseQuestions.ts'
 
 const WORDS = ['quorum', 'Raft', '3f', 'Zoë', '法定', 'نعم', 'n/2', '🙂']
 /** Each of these is a mark, a label or a separator in one of the formats. */

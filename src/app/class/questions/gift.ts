@@ -1,11 +1,11 @@
 /** Reads the multiple-choice, missing-word and true-or-false questions of Moodle's GIFT format, as `question/format/gift/format.php` does. */
 import { decodeHTML } from 'entities/decode'
-import { questionTextOf, tidiedCode } from './codeBlocks'
-import { raisedText } from './raisedText'
-import { problem } from './reading'
+import { questionTextOf, tidiedCode } from './codeBlocks.ts'
+import { raisedText } from './raisedText.ts'
+import { problem } from './reading.ts'
 import type { QuestionProblem } from '#shared/classroom/questionProblems'
-import type { Reading, ReadQuestion } from './reading'
-import { tidied } from './textLines'
+import type { Reading, ReadQuestion } from './reading.ts'
+import { tidied } from './textLines.ts'
 
 /** The start of a list of answers, or a question's title. No other format has either. */
 const SIGN_OF_GIFT = /\{\s*(?:[=~#]|(?:T|F|TRUE|FALSE)\s*[#}])|^::.+::/m

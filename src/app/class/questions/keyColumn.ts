@@ -2,7 +2,7 @@
  * Works out how a table's column names the correct answers. A single key such as 2 or C may be a position or an
  * answer's text, so the column is judged as a whole.
  */
-import { letterOf } from './letterOf'
+import { letterOf } from './letterOf.ts'
 
 export type NumberMeaning = 'from-0' | 'from-1' | 'text'
 type Meaning = NumberMeaning | 'letter'

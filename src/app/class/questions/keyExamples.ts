@@ -1,9 +1,9 @@
 /** Finds the question that best shows how the readings of numbered keys differ. */
 import type { OwnQuestion } from '#shared/classroom/classroom'
-import { checkQuestions } from './parseQuestions'
-import { isProblem } from './reading'
+import { checkQuestions } from './parseQuestions.ts'
+import { isProblem } from './reading.ts'
 import type { QuestionProblem } from '#shared/classroom/questionProblems'
-import type { KeyChoice } from './reading'
+import type { KeyChoice } from './reading.ts'
 
 type Entry = OwnQuestion | QuestionProblem
 

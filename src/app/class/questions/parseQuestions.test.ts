@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { MAX_CODE_LINES, MAX_OPTION_LENGTH, MAX_QUESTION_LENGTH } from '#shared/classroom/classQuestions'
-import { checkQuestions, formatQuestions, parseQuestions } from './parseQuestions'
+import { checkQuestions, formatQuestions, parseQuestions } from './parseQuestions.ts'
 import { MAX_LISTED_QUESTIONS, MAX_QUESTIONS_TEXT_LENGTH } from '#shared/classroom/questionLimits'
-import { suggestedRoles, withHeadings } from './tableColumns'
+import { suggestedRoles, withHeadings } from './tableColumns.ts'
 
 const QUIZ = [
   { text: 'How many?', options: ['Two', 'Three', 'Four'], correct: 1 },

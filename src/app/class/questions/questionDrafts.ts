@@ -2,8 +2,8 @@
  * Decides which lines of a typed text are questions, and which are their answers. Such text has no grammar, so these
  * rules are guesses, which the teacher checks in the preview. A *block* is a group of lines between blank ones.
  */
-import { asks, isFirstLetter, isNumber, isStatement, readAnswer, readAnswerKey, readQuestion } from './textLines'
-import type { AnswerLine, TextLine } from './textLines'
+import { asks, isFirstLetter, isNumber, isStatement, readAnswer, readAnswerKey, readQuestion } from './textLines.ts'
+import type { AnswerLine, TextLine } from './textLines.ts'
 
 /** A question as it was typed, not yet checked. */
 export interface Draft {

@@ -1,7 +1,7 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import { workbookOf } from '#scripts/test/workbook'
-import { readQuestionFile } from './questionFile'
+import { readQuestionFile } from './questionFile.ts'
 import { MAX_QUESTIONS_FILE_BYTES, MAX_QUESTIONS_TEXT_LENGTH } from '#shared/classroom/questionLimits'
 
 const read = (text: string, encoding: 'utf8' | 'utf16le' | 'latin1') =>

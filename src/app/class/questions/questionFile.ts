@@ -2,7 +2,7 @@
 import { decodeTextFile, documentFormatOf } from '#shared/text/fileText'
 import type { DocumentFormat } from '#shared/text/fileText'
 import { MAX_QUESTIONS_FILE_BYTES } from '#shared/classroom/questionLimits'
-import type { WorkbookProblem } from './workbook/workbook'
+import type { WorkbookProblem } from './workbook/workbook.ts'
 
 type FileProblem =
   | DocumentFormat
@@ -17,7 +17,7 @@ type FileProblem =
 export type QuestionFile = { text: string; sheet?: string } | { problem: FileProblem }
 
 async function readWorkbookFile(bytes: Uint8Array): Promise<QuestionFile> {
-  const reader = await import('./workbook/workbook').catch(() => null)
+  const reader = await import('./workbook/workbook.ts').catch(() => null)
   const read = (await reader?.readWorkbook(bytes)) ?? 'no-reader'
   return typeof read === 'string' ? { problem: read } : read
 }

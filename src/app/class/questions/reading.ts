@@ -1,7 +1,7 @@
 /** What the reader of each format returns. */
 import type { OwnQuestion } from '#shared/classroom/classroom'
 import type { QuestionProblem } from '#shared/classroom/questionProblems'
-import type { NumberMeaning } from './keyColumn'
+import type { NumberMeaning } from './keyColumn.ts'
 
 /** A question whose lengths have not been checked yet. */
 export interface ReadQuestion extends OwnQuestion {

@@ -1,8 +1,8 @@
 /** Checks that the files of questions that releases read still give the same questions. */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { checkQuestions, parseQuestions } from './parseQuestions'
-import { readQuestionFile } from './questionFile'
+import { checkQuestions, parseQuestions } from './parseQuestions.ts'
+import { readQuestionFile } from './questionFile.ts'
 
 const textOf = name => readFileSync(`vectors/released/7d81f30b/class/${name}`, 'utf8')
 const questionsOf = name => parseQuestions(textOf(name)).questions

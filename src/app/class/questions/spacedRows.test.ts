@@ -1,6 +1,6 @@
 /** Checks that a table which was typed with spaces around its commas is read like one without them. */
 import { describe, expect, it } from 'vitest'
-import { checkQuestions, parseQuestions } from './parseQuestions'
+import { checkQuestions, parseQuestions } from './parseQuestions.ts'
 
 describe.each([', ', ' , ', '; ', ',  '])('with %j between the cells', gap => {
   /** A bar stands for a line break, and a slash for the gap. */

@@ -1,5 +1,5 @@
 /** Works out what the columns of a table of questions hold, from its headings or as the teacher says. */
-import { letterOf } from './letterOf'
+import { letterOf } from './letterOf.ts'
 
 /** A `key` names the correct one among the answers, whereas `right` is that answer itself. */
 export type ColumnRole = 'question' | 'answer' | 'right' | 'key' | 'ignored'

@@ -1,12 +1,12 @@
 /** Reads questions as people type them, with any numbers, letters, bullets and marks. */
-import { letterOf } from './letterOf'
-import { draftsOf } from './questionDrafts'
-import type { Draft } from './questionDrafts'
-import { problem } from './reading'
+import { letterOf } from './letterOf.ts'
+import { draftsOf } from './questionDrafts.ts'
+import type { Draft } from './questionDrafts.ts'
+import { problem } from './reading.ts'
 import type { QuestionProblem } from '#shared/classroom/questionProblems'
-import type { KeyChoice, Reading, ReadQuestion } from './reading'
-import { mayBePointer, mayEndInCode } from './starsInCode'
-import { isNumber, linesOf, readAnswer, withLinesChanged } from './textLines'
+import type { KeyChoice, Reading, ReadQuestion } from './reading.ts'
+import { mayBePointer, mayEndInCode } from './starsInCode.ts'
+import { isNumber, linesOf, readAnswer, withLinesChanged } from './textLines.ts'
 
 type Answer = Draft['answers'][number]
 

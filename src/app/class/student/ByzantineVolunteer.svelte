@@ -5,8 +5,8 @@
   import { hallText } from '#app/i18n/class/hall'
   import { studentText as s } from '#app/i18n/class/student'
   import { volunteerText as v } from '#app/i18n/class/volunteer'
-  import { headline } from '../boardText'
-  import type { StudentClient } from './studentClient.svelte'
+  import { headline } from '../boardText.ts'
+  import type { StudentClient } from './studentClient.svelte.ts'
 
   /** The experiment "Byzantine node" on a student's page: the call for a volunteer, and the volunteer's part. */
   let {

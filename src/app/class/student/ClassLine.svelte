@@ -1,7 +1,7 @@
 <script lang="ts">
   import { statusLineText } from '#app/i18n/class/statusLine'
-  import { statusLine } from './statusLine'
-  import type { Student } from './student.svelte'
+  import { statusLine } from './statusLine.ts'
+  import type { Student } from './student.svelte.ts'
 
   /** What is left of the class's card while a student works on a phone. Its button shows and hides the rest. */
   let { student, isOpen = $bindable() }: { student: Student; isOpen: boolean } = $props()

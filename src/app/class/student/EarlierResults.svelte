@@ -3,9 +3,9 @@
   import type { OwnLesson } from '#shared/classroom/group'
   import { partsOf } from '#shared/classroom/questionParts'
   import { earlierResultsText as text } from '#app/i18n/class/earlierResults'
-  import { studentLink } from '../../apps/studentLink'
+  import { studentLink } from '../../apps/studentLink.ts'
   import QuestionDetails from '../questions/QuestionDetails.svelte'
-  import { request } from './studentRequest'
+  import { request } from './studentRequest.ts'
 
   /** Lists a student's own answers and match places, by lesson. */
   let lessons = $state.raw<OwnLesson[] | 'loading' | 'offline' | 'unknown'>('loading')

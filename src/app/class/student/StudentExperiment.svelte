@@ -4,8 +4,8 @@
   import { classText as c } from '#app/i18n/class/classroom'
   import { hallText } from '#app/i18n/class/hall'
   import { studentText as s } from '#app/i18n/class/student'
-  import { headline, quorumHindrance, recoveryText, serverHalfOf } from '../boardText'
-  import type { StudentClient } from './studentClient.svelte'
+  import { headline, quorumHindrance, recoveryText, serverHalfOf } from '../boardText.ts'
+  import type { StudentClient } from './studentClient.svelte.ts'
 
   interface Props {
     client: StudentClient

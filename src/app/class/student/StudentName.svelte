@@ -3,11 +3,11 @@
   import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
   import { studentText as s } from '#app/i18n/class/student'
   import { useApp } from '#app/session/appContext'
-  import { keepClassNameWith, rememberClassName } from '../joining/className'
-  import { rememberNamedRoom } from '../../session/namedRoom.svelte'
+  import { keepClassNameWith, rememberClassName } from '../joining/className.ts'
+  import { rememberNamedRoom } from '../../session/namedRoom.svelte.ts'
   import NameForm from '../joining/NameForm.svelte'
   import SomeoneElseButton from '../joining/SomeoneElseButton.svelte'
-  import type { Student } from './student.svelte'
+  import type { Student } from './student.svelte.ts'
 
   /** Asks a student who has joined without the class's form for a name, or lets a student change it. */
   let { student, board, me }: { student: Student; board: ClassBoard; me: ClassStudent } = $props()

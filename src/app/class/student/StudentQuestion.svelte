@@ -3,13 +3,13 @@
   import { partsOf } from '#shared/classroom/questionParts'
   import FailedPart from '#app/ui/FailedPart.svelte'
   import { answerText as a } from '#app/i18n/class/answers'
-  import { answeredText, headline } from '../boardText'
-  import { answerFeedback } from './predictionFeedback'
-  import { letterOf } from '../questions/letterOf'
+  import { answeredText, headline } from '../boardText.ts'
+  import { answerFeedback } from './predictionFeedback.ts'
+  import { letterOf } from '../questions/letterOf.ts'
   import QuestionDetails from '../questions/QuestionDetails.svelte'
-  import type { StudentClient } from './studentClient.svelte'
+  import type { StudentClient } from './studentClient.svelte.ts'
   import ExperimentResult from '../experiments/ExperimentResult.svelte'
-  import { discardedBlocksOf } from '../experiments/resultDetails'
+  import { discardedBlocksOf } from '../experiments/resultDetails.ts'
 
   /** The open question on a student's page, and then the result of the question or experiment. */
   let { client, board, me, isOpen }: { client: StudentClient; board: ClassBoard; me: ClassStudent; isOpen: boolean } =

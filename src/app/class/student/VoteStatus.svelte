@@ -3,8 +3,8 @@
   import { hallText } from '#app/i18n/class/hall'
   import { roleText } from '#app/i18n/node/nodeRole'
   import { studentText as s } from '#app/i18n/class/student'
-  import type { LostTurn } from './lostTurn'
-  import type { OwnVote } from './ownVote'
+  import type { LostTurn } from './lostTurn.ts'
+  import type { OwnVote } from './ownVote.ts'
 
   interface Props {
     vote: OwnVote

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { fakeStorage } from '#app/testing/fakeStorage'
-import { BlocksAtEnd } from './blocksAtEnd'
+import { BlocksAtEnd } from './blocksAtEnd.ts'
 
 const count = (blocks, changes = {}) => ({ networkId: 'room', publicKey: 'ada', blocks, ...changes })
 

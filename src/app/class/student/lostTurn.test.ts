@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { lostTurn } from './lostTurn'
+import { lostTurn } from './lostTurn.ts'
 
 const at = (finalHeight, stage, height) => ({
   finalHeight,

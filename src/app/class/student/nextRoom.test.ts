@@ -1,7 +1,7 @@
 /** Checks the order in which the tabs of a browser-only class move to the next group's room. */
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { CLASS_CHANNEL } from '#shared/classroom/classroom'
-import { StudentClient } from './studentClient.svelte'
+import { StudentClient } from './studentClient.svelte.ts'
 
 function openTab(isHost) {
   const move = vi.fn()

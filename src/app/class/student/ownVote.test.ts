@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import type { Status } from '#shared/views/status'
 import { reasonOf } from '#node/views/eligibilityReasons'
 import { FakeNetwork } from '#app/testing/fakeBackend'
-import { explainOwnVote } from '../../room/why/explainOwnVote'
-import { ownVote } from './ownVote'
+import { explainOwnVote } from '../../room/why/explainOwnVote.ts'
+import { ownVote } from './ownVote.ts'
 
 const { status, agents } = new FakeNetwork(4).slices()
 const factsWith = (change: Partial<Status>) => ({ status: { ...status, ...change }, me: agents[0]!, agents })

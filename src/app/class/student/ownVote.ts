@@ -3,11 +3,11 @@ import type { Status } from '#shared/views/status'
 import { committeeText } from '#app/i18n/node/committee'
 import { hallText } from '#app/i18n/class/hall'
 import { studentText } from '#app/i18n/class/student'
-import { voteOutlook } from '../../room/live/newcomerProgress'
-import { describeTurn } from '../../room/joining/committeeTurn'
-import { explainOwnVote } from '../../room/why/explainOwnVote'
-import type { OwnVoteFacts } from '../../room/why/explainOwnVote'
-import { isReturning, isVoting } from '../../room/why/isVoting'
+import { voteOutlook } from '../../room/live/newcomerProgress.ts'
+import { describeTurn } from '../../room/joining/committeeTurn.ts'
+import { explainOwnVote } from '../../room/why/explainOwnVote.ts'
+import type { OwnVoteFacts } from '../../room/why/explainOwnVote.ts'
+import { isReturning, isVoting } from '../../room/why/isVoting.ts'
 
 export interface OwnVote {
   /** `soon` and `waits`, for a seat, need no action from the student. For `not`, `why` says what to do. */

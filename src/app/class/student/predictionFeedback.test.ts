@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { classText } from '#app/i18n/class/classroom'
 import { GLOSSARY } from '#app/i18n/learn/glossary'
-import { resultText } from '../boardText'
-import { answerFeedback, FINDING_TERMS, predictionFeedback } from './predictionFeedback'
+import { resultText } from '../boardText.ts'
+import { answerFeedback, FINDING_TERMS, predictionFeedback } from './predictionFeedback.ts'
 
 const question = { about: 'split', options: classText.experiments.split.options }
 const outcome = verdict => ({ name: 'split', verdict, hit: 0, voters: 7, needed: 5 })

@@ -2,7 +2,7 @@
 import type { ClassQuestion, Finding, Outcome } from '#shared/classroom/classroom'
 import type { TermId } from '#app/i18n/learn/glossary'
 import { answerText } from '#app/i18n/class/answers'
-import { correctAnswer } from '../boardText'
+import { correctAnswer } from '../boardText.ts'
 
 /** The glossary's terms that each finding's explanation uses. */
 export const FINDING_TERMS: Readonly<Record<Finding, readonly TermId[]>> = {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
-import { statusLine } from './statusLine'
-import type { LineFacts } from './statusLine'
+import { statusLine } from './statusLine.ts'
+import type { LineFacts } from './statusLine.ts'
 
 const me = { part: null, state: 'here', votes: true } as ClassStudent
 const board = { pupils: [me], needed: 2, experiment: null, outcome: null, isOver: false } as ClassBoard

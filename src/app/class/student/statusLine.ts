@@ -3,10 +3,10 @@ import type { ClassBoard, ClassStudent, Experiment, MatchView, OwnEntry } from '
 import { classText } from '#app/i18n/class/classroom'
 import { statusLineText as text } from '#app/i18n/class/statusLine'
 import type { Condition } from '#app/room/nodeCondition'
-import type { StatusLine } from '../../session/appView.svelte'
-import { quorumHindrance } from '../boardText'
-import { letterOf } from '../questions/letterOf'
-import type { Student } from './student.svelte'
+import type { StatusLine } from '../../session/appView.svelte.ts'
+import { quorumHindrance } from '../boardText.ts'
+import { letterOf } from '../questions/letterOf.ts'
+import type { Student } from './student.svelte.ts'
 
 export type LineFacts = Pick<
   Student,

@@ -1,7 +1,7 @@
 /** Sends a student's requests to the class, with timeouts that suit a classroom's Wi-Fi. */
 import { NOT_STORED_STATUS } from '#shared/classroom/classCall'
 import type { ClassCall, ClassReply } from '#shared/classroom/classroom'
-import { askClass } from '../classTransport'
+import { askClass } from '../classTransport.ts'
 
 /** A request that gets no reply within this time is retried. */
 const REQUEST_TIMEOUT_MS = 8000

@@ -1,8 +1,8 @@
 import { on } from 'svelte/events'
 import { suspendsHiddenPages } from '#app/session/node/hiddenPages'
 import type { Session } from '#app/session/session.svelte.js'
-import { lostTurn } from './lostTurn'
-import type { LostTurn, TurnMoment } from './lostTurn'
+import { lostTurn } from './lostTurn.ts'
+import type { LostTurn, TurnMoment } from './lostTurn.ts'
 
 /**
  * Tracks what the latest sleep of this phone has cost it, until it has a seat again. Call it while a

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ClassBoard } from '#shared/classroom/classroom'
   import { rosterText } from '#app/i18n/class/roster'
-  import type { SendCommand } from '../classClient.svelte'
+  import type { SendCommand } from '../classClient.svelte.ts'
   import SettingCheckbox from './SettingCheckbox.svelte'
 
   /** Lets the teacher close the class to new students and remove the entries that have no node. */

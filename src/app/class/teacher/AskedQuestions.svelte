@@ -2,7 +2,7 @@
   import type { AskedSummary } from '#shared/classroom/group'
   import { partsOf } from '#shared/classroom/questionParts'
   import { questionText } from '#app/i18n/class/questions'
-  import type { SendCommand } from '../classClient.svelte'
+  import type { SendCommand } from '../classClient.svelte.ts'
 
   /** The questions that this lesson has asked, oldest first. Each can be withdrawn and restored. */
   let { asked, sendCommand }: { asked: readonly AskedSummary[]; sendCommand: SendCommand } = $props()

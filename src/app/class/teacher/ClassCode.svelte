@@ -4,8 +4,8 @@
   import { classText as c } from '#app/i18n/class/classroom'
   import { teacherText } from '#app/i18n/class/teacherScreen'
   import { copyText } from '#app/ui/clipboard'
-  import { urlOfAddress } from '../address/classAddress'
-  import type { SendCommand } from '../classClient.svelte'
+  import { urlOfAddress } from '../address/classAddress.ts'
+  import type { SendCommand } from '../classClient.svelte.ts'
   import Confirmation from './Confirmation.svelte'
 
   interface Props {

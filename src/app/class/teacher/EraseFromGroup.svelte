@@ -3,9 +3,9 @@
   import type { TermResults } from '#shared/classroom/group'
   import { questionText } from '#app/i18n/class/questions'
   import { rosterText } from '#app/i18n/class/roster'
-  import type { ClassClient, SendCommand } from '../classClient.svelte'
+  import type { ClassClient, SendCommand } from '../classClient.svelte.ts'
   import EraseConfirmation from './EraseConfirmation.svelte'
-  import { everyoneIn } from './pastGroups'
+  import { everyoneIn } from './pastGroups.ts'
 
   interface Props {
     /** Any lesson of the group. */

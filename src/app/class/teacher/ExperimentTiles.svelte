@@ -3,7 +3,7 @@
   import type { Hex } from '#shared/hex'
   import { readinessOf } from '#core/classroom/readiness'
   import { classText as c } from '#app/i18n/class/classroom'
-  import type { SendCommand } from '../classClient.svelte'
+  import type { SendCommand } from '../classClient.svelte.ts'
   import PartitionEditor from './PartitionEditor.svelte'
   import ReadinessNotice from './ReadinessNotice.svelte'
 

@@ -9,9 +9,9 @@
   import { simulatedText } from '#app/i18n/class/simulatedStudents'
   import { holdHeight } from '#app/ui/holdHeight'
   import QuestionDetails from '../questions/QuestionDetails.svelte'
-  import { answeredText, headline, resultText } from '../boardText'
-  import type { SendCommand } from '../classClient.svelte'
-  import { presentStudents } from '../presentStudents'
+  import { answeredText, headline, resultText } from '../boardText.ts'
+  import type { SendCommand } from '../classClient.svelte.ts'
+  import { presentStudents } from '../presentStudents.ts'
   import AnswerBars from '../questions/AnswerBars.svelte'
 
   interface Props {

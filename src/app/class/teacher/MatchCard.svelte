@@ -1,7 +1,7 @@
 <script lang="ts">
   import { teacherText } from '#app/i18n/class/teacherScreen'
   import FailedPart from '#app/ui/FailedPart.svelte'
-  import type { ClassClient, SendCommand } from '../classClient.svelte'
+  import type { ClassClient, SendCommand } from '../classClient.svelte.ts'
 
   /** Offers a match, and loads its controls once one is open. */
   let { client, sendCommand }: { client: ClassClient; sendCommand: SendCommand } = $props()

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ClassBoard } from '#shared/classroom/classroom'
   import { classText as c } from '#app/i18n/class/classroom'
-  import type { SendCommand } from '../classClient.svelte'
+  import type { SendCommand } from '../classClient.svelte.ts'
   import SettingCheckbox from './SettingCheckbox.svelte'
 
   /** Lets the teacher stop new memes and hide the students' names. */

@@ -2,8 +2,8 @@
   import type { ClassBoard } from '#shared/classroom/classroom'
   import { classText as c } from '#app/i18n/class/classroom'
   import { teacherText } from '#app/i18n/class/teacherScreen'
-  import type { SendCommand } from '../classClient.svelte'
-  import { BLOCK_INTERVALS_MS } from './blockIntervals'
+  import type { SendCommand } from '../classClient.svelte.ts'
+  import { BLOCK_INTERVALS_MS } from './blockIntervals.ts'
 
   /** Tells the teacher that the room keeps dropping voters, and offers slower blocks. */
   let { board, sendCommand }: { board: ClassBoard; sendCommand: SendCommand } = $props()

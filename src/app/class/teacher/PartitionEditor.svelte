@@ -7,10 +7,10 @@
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { classText as c } from '#app/i18n/class/classroom'
   import { avatarAt } from '#app/session/avatars/avatars'
-  import { eyesOf } from '../boardText'
-  import { loadArrangedHalves, storeArrangedHalves } from './arrangedHalves'
-  import { evenHalves, membersOf, votesOf, withNewcomers, withSuccessors } from './plannedHalves'
-  import type { Plan } from './plannedHalves'
+  import { eyesOf } from '../boardText.ts'
+  import { loadArrangedHalves, storeArrangedHalves } from './arrangedHalves.ts'
+  import { evenHalves, membersOf, votesOf, withNewcomers, withSuccessors } from './plannedHalves.ts'
+  import type { Plan } from './plannedHalves.ts'
 
   /**
    * Lets the teacher assign students to the two halves before a partition. Dragging or pressing a

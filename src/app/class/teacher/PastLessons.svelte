@@ -2,10 +2,10 @@
   import type { PastClassSummary } from '#shared/classroom/classroom'
   import { questionText } from '#app/i18n/class/questions'
   import { rosterText } from '#app/i18n/class/roster'
-  import type { ClassClient, SendCommand } from '../classClient.svelte'
+  import type { ClassClient, SendCommand } from '../classClient.svelte.ts'
   import Confirmation from './Confirmation.svelte'
   import EraseFromGroup from './EraseFromGroup.svelte'
-  import type { PastGroup } from './pastGroups'
+  import type { PastGroup } from './pastGroups.ts'
 
   interface Props {
     group: PastGroup

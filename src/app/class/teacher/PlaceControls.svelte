@@ -1,8 +1,8 @@
 <script lang="ts">
   import { rosterText } from '#app/i18n/class/roster'
-  import type { SendCommand } from '../classClient.svelte'
-  import { mergeTargets } from './studentRows'
-  import type { StudentRow } from './studentRows'
+  import type { SendCommand } from '../classClient.svelte.ts'
+  import { mergeTargets } from './studentRows.ts'
+  import type { StudentRow } from './studentRows.ts'
 
   interface Props {
     row: StudentRow

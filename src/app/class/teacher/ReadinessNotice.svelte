@@ -3,10 +3,10 @@
   import type { Unready } from '#core/classroom/readiness'
   import { classText as c } from '#app/i18n/class/classroom'
   import { simulatedText } from '#app/i18n/class/simulatedStudents'
-  import { lockedCount } from '../classStatus'
-  import { simulatedProgress } from './simulatedProgress'
+  import { lockedCount } from '../classStatus.ts'
+  import { simulatedProgress } from './simulatedProgress.ts'
   import SimulatedProgress from './SimulatedProgress.svelte'
-  import type { SendCommand } from '../classClient.svelte'
+  import type { SendCommand } from '../classClient.svelte.ts'
 
   /**
    * Tells the teacher why an experiment cannot show its point, and how many more voters it needs.

@@ -4,12 +4,12 @@
   import type { CsvCell } from '#shared/text/csv'
   import { questionText as q } from '#app/i18n/class/questions'
   import { saveFile } from '#app/ui/saveFile'
-  import type { ClassClient, SendCommand } from '../classClient.svelte'
-  import { dayOf, fileStampOf } from './localDates'
-  import { pastGroupsOf } from './pastGroups'
+  import type { ClassClient, SendCommand } from '../classClient.svelte.ts'
+  import { dayOf, fileStampOf } from './localDates.ts'
+  import { pastGroupsOf } from './pastGroups.ts'
   import PastLessons from './PastLessons.svelte'
-  import { resultsTable } from './resultsTable'
-  import { termTable } from './termTable'
+  import { resultsTable } from './resultsTable.ts'
+  import { termTable } from './termTable.ts'
 
   /** Lets the teacher download every student's answers as a spreadsheet, for one lesson or for a group's whole term. */
   let { client, sendCommand }: { client: ClassClient; sendCommand: SendCommand } = $props()

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { ReturnRequest } from '#shared/classroom/classroom'
   import { rosterText } from '#app/i18n/class/roster'
-  import type { SendCommand } from '../classClient.svelte'
-  import { byName, isConnected } from './studentRows'
-  import type { StudentRow } from './studentRows'
+  import type { SendCommand } from '../classClient.svelte.ts'
+  import { byName, isConnected } from './studentRows.ts'
+  import type { StudentRow } from './studentRows.ts'
 
   interface Props {
     /** The students who have a place, whether or not they are in this lesson. */

@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { ReturnRequest } from '#shared/classroom/classroom'
   import { rosterText } from '#app/i18n/class/roster'
-  import type { SendCommand } from '../classClient.svelte'
-  import { clearReturns } from './clearReturns'
+  import type { SendCommand } from '../classClient.svelte.ts'
+  import { clearReturns } from './clearReturns.ts'
   import ReturnRequestRow from './ReturnRequestRow.svelte'
-  import { placesIn } from './studentRows'
-  import type { StudentRow } from './studentRows'
+  import { placesIn } from './studentRows.ts'
+  import type { StudentRow } from './studentRows.ts'
 
   interface Props {
     rows: readonly StudentRow[]

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { ClassBoard } from '#shared/classroom/classroom'
   import { classText as c } from '#app/i18n/class/classroom'
-  import type { SendCommand } from '../classClient.svelte'
-  import { ClassHistory } from '../classHistory.svelte'
+  import type { SendCommand } from '../classClient.svelte.ts'
+  import { ClassHistory } from '../classHistory.svelte.ts'
   import RewindSlider from '../projector/RewindSlider.svelte'
-  import { Mirror } from './mirror.svelte'
+  import { Mirror } from './mirror.svelte.ts'
 
   interface Props {
     board: ClassBoard

@@ -3,9 +3,9 @@
   import { classText as c } from '#app/i18n/class/classroom'
   import { FAMILIES } from '#app/i18n/room/families'
   import { describeRules } from '#app/ui/familyText'
-  import { BLOCK_INTERVALS_MS } from './blockIntervals'
-  import type { SendCommand } from '../classClient.svelte'
-  import { Mirror } from './mirror.svelte'
+  import { BLOCK_INTERVALS_MS } from './blockIntervals.ts'
+  import type { SendCommand } from '../classClient.svelte.ts'
+  import { Mirror } from './mirror.svelte.ts'
 
   /** Lets the teacher change the room's family and block interval. */
   let { board, sendCommand }: { board: ClassBoard; sendCommand: SendCommand } = $props()

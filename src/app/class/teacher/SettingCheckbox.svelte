@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { Mirror } from './mirror.svelte'
+  import { Mirror } from './mirror.svelte.ts'
 
   interface Props {
     label: string

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ClassBoard } from '#shared/classroom/classroom'
   import { simulatedText as text } from '#app/i18n/class/simulatedStudents'
-  import { simulatedProgress } from './simulatedProgress'
+  import { simulatedProgress } from './simulatedProgress.ts'
 
   /** Shows how many simulated students vote, with a progress bar while others are still joining. */
   let { board }: { board: ClassBoard } = $props()

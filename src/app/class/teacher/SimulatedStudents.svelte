@@ -4,7 +4,7 @@
   import { simulatedText as text } from '#app/i18n/class/simulatedStudents'
   import SettingCheckbox from './SettingCheckbox.svelte'
   import SimulatedProgress from './SimulatedProgress.svelte'
-  import type { SendCommand } from '../classClient.svelte'
+  import type { SendCommand } from '../classClient.svelte.ts'
 
   /** Lets the teacher add simulated students and remove them again. */
   let { board, simulated, sendCommand }: { board: ClassBoard; simulated: SimulationView; sendCommand: SendCommand } =

@@ -8,11 +8,11 @@
   import { returnFocus } from '#app/ui/returnFocus'
   import BlockedStudents from '../../room/connection/BlockedStudents.svelte'
   import AdmissionControls from './AdmissionControls.svelte'
-  import type { SendCommand } from '../classClient.svelte'
+  import type { SendCommand } from '../classClient.svelte.ts'
   import StudentListRow from './StudentListRow.svelte'
   import StudentMenu from './StudentMenu.svelte'
-  import { holdRows, needsSearch, selectRows } from './studentRows'
-  import type { StudentFilter, StudentRow } from './studentRows'
+  import { holdRows, needsSearch, selectRows } from './studentRows.ts'
+  import type { StudentFilter, StudentRow } from './studentRows.ts'
 
   interface Props {
     board: ClassBoard

@@ -5,8 +5,8 @@
   import { blockedStudentsText } from '#app/i18n/class/serverLink'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { avatarAt } from '#app/session/avatars/avatars'
-  import { eyesOf, listedStateText } from '../boardText'
-  import type { StudentRow } from './studentRows'
+  import { eyesOf, listedStateText } from '../boardText.ts'
+  import type { StudentRow } from './studentRows.ts'
 
   interface Props {
     board: ClassBoard

@@ -4,10 +4,10 @@
   import { rosterText } from '#app/i18n/class/roster'
   import { nameProblem } from '#app/ui/nameFeedback'
   import NameInput from '#app/ui/NameInput.svelte'
-  import type { SendCommand } from '../classClient.svelte'
+  import type { SendCommand } from '../classClient.svelte.ts'
   import EraseConfirmation from './EraseConfirmation.svelte'
   import PlaceControls from './PlaceControls.svelte'
-  import type { StudentRow } from './studentRows'
+  import type { StudentRow } from './studentRows.ts'
 
   interface Props {
     row: StudentRow

@@ -5,7 +5,7 @@
   import { useApp } from '#app/session/appContext'
   import { answerText as s } from '#app/i18n/class/answers'
   import MemeImage from '../../room/memes/MemeImage.svelte'
-  import { totalsOfStudent, type AgentTotals } from './studentTotals'
+  import { totalsOfStudent, type AgentTotals } from './studentTotals.ts'
 
   interface Props {
     board: ClassBoard

@@ -2,7 +2,7 @@
   import type { ClassBoard } from '#shared/classroom/classroom'
   import type { MemeView } from '#shared/social/memes'
   import { classText as c } from '#app/i18n/class/classroom'
-  import type { SendCommand } from '../classClient.svelte'
+  import type { SendCommand } from '../classClient.svelte.ts'
 
   /**
    * Lists the room's latest memes so that the teacher can hide them from the class. Hidden memes

@@ -2,8 +2,8 @@
   import type { ClassAddress } from '#shared/classroom/classAddress'
   import { teacherText } from '#app/i18n/class/teacherScreen'
   import QrCode from '#app/ui/QrCode.svelte'
-  import { addressWarning } from '../address/addressWarning'
-  import { urlOfAddress } from '../address/classAddress'
+  import { addressWarning } from '../address/addressWarning.ts'
+  import { urlOfAddress } from '../address/classAddress.ts'
 
   /**
    * Offers the teacher's address as a QR code, at the students' address, because this page's own may

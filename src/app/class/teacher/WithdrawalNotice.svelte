@@ -3,7 +3,7 @@
   import { partsOf } from '#shared/classroom/questionParts'
   import { questionText } from '#app/i18n/class/questions'
   import { teacherText } from '#app/i18n/class/teacherScreen'
-  import type { SendCommand } from '../classClient.svelte'
+  import type { SendCommand } from '../classClient.svelte.ts'
 
   interface Props {
     question: AskedSummary

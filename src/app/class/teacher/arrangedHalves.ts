@@ -3,7 +3,7 @@ import * as v from 'valibot'
 import { parse } from '#shared/parse'
 import { SIDES } from '#core/classroom/halves'
 import { browserStorage, loadJson, saveJson } from '#app/session/browserStorage'
-import type { Plan } from './plannedHalves'
+import type { Plan } from './plannedHalves.ts'
 
 const STORAGE_KEY = 'quorumble.class.halves'
 const Entries = v.array(v.tuple([v.string(), v.picklist(SIDES)]))

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { clearReturns } from './clearReturns'
+import { clearReturns } from './clearReturns.ts'
 
 it('selects only the requests for one absent student whose place nobody else wants', () => {
   const students = ['ada', 'ben', 'anna', 'anna 2', 'eve'].map(publicKey => ({

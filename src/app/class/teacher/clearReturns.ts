@@ -1,7 +1,7 @@
 import type { ReturnRequest } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
-import { isConnected } from './studentRows'
-import type { StudentRow } from './studentRows'
+import { isConnected } from './studentRows.ts'
+import type { StudentRow } from './studentRows.ts'
 
 /** Returns the requests that leave no choice: one student has that name, is absent, and nobody else asks for the place. */
 export function clearReturns(

@@ -2,7 +2,7 @@
 import type { TeacherCommand } from '#shared/classroom/classroom'
 import { teacherText } from '#app/i18n/class/teacherScreen'
 import { appText } from '#app/i18n/room/apps'
-import type { ClassClient, SendCommand } from '../classClient.svelte'
+import type { ClassClient, SendCommand } from '../classClient.svelte.ts'
 
 /** After this long without a reply, the teacher is told that a command is still on its way. */
 const SLOW_COMMAND_MS = 3000

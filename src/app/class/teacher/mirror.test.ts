@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { Mirror, UNCONFIRMED_MS } from './mirror.svelte'
+import { Mirror, UNCONFIRMED_MS } from './mirror.svelte.ts'
 
 beforeEach(() => vi.useFakeTimers())
 afterEach(() => vi.useRealTimers())

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { searchByName } from './nameSearch'
+import { searchByName } from './nameSearch.ts'
 
 const NAMES = [
   'Hannah',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { everyoneIn, pastGroupsOf } from './pastGroups'
+import { everyoneIn, pastGroupsOf } from './pastGroups.ts'
 
 it('groups the lessons by room, with the present room first although another has met since', () => {
   const lessons = ['bbbbbbbb-4', 'aaaaaaaa-3', 'cccccccc-2', 'aaaaaaaa-1'].map(id => ({ id }))

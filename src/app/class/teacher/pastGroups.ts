@@ -2,7 +2,7 @@
 import type { PastClassSummary } from '#shared/classroom/classroom'
 import type { TermResults } from '#shared/classroom/group'
 import { roomOf } from '#shared/classroom/pastClass'
-import { byName } from './studentRows'
+import { byName } from './studentRows.ts'
 
 export interface PastGroup {
   room: string

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { SIDES } from '#core/classroom/halves'
-import { evenHalves, membersOf, votesOf, withNewcomers, withSuccessors } from './plannedHalves'
+import { evenHalves, membersOf, votesOf, withNewcomers, withSuccessors } from './plannedHalves.ts'
 
 /** Each student's key is one letter. */
 const voters = letters => Array.from(letters, publicKey => ({ publicKey, votes: true }))

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { toCsv } from '#shared/text/csv'
-import { resultsTable } from './resultsTable'
+import { resultsTable } from './resultsTable.ts'
 
 it('writes one row per student, scores only questions with a correct answer, and keeps text as text', () => {
   const students = ['=1+1', '007', 'Zoë'].map((name, i) => ({ name, publicKey: `key${i}` }))

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { allRows, mergeTargets, needsSearch, placesIn, selectRows } from './studentRows'
+import { allRows, mergeTargets, needsSearch, placesIn, selectRows } from './studentRows.ts'
 
 const named = name => ({ name, publicKey: name.toLowerCase() })
 const present = (name, place, more = {}) => ({ ...named(name), place, state: 'here', ...more })

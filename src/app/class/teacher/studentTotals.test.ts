@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { totalsOfStudent } from './studentTotals'
+import { totalsOfStudent } from './studentTotals.ts'
 
 const CURRENT = { registeredAt: 90, blocksFinal: 1 }
 const REPLIES = {

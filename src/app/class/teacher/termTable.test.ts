@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { toCsv } from '#shared/text/csv'
-import { termTable } from './termTable'
+import { termTable } from './termTable.ts'
 
 const [ada, ben, cy] = ['Ada', 'Ben', 'Cy'].map(name => ({ name, publicKey: name.toLowerCase() }))
 const at = (day, hour) => new Date(2026, 8, day, hour).getTime()

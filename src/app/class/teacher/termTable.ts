@@ -3,8 +3,8 @@ import type { TermResults } from '#shared/classroom/group'
 import { resultsOfPast } from '#shared/classroom/pastClass'
 import type { CsvCell } from '#shared/text/csv'
 import { questionText } from '#app/i18n/class/questions'
-import { dayOf } from './localDates'
-import { lessonColumns } from './resultsTable'
+import { dayOf } from './localDates.ts'
+import { lessonColumns } from './resultsTable.ts'
 
 const { download: text, term: termText } = questionText
 

@@ -5,13 +5,13 @@
   import { exerciseTexts } from '#app/i18n/course/exercises'
   import { courseText } from '#app/i18n/course/screen'
   import { workbenchText } from '#app/i18n/lab/workbench'
-  import { loadCourseProgress } from '../../session/progress/courseProgress'
+  import { loadCourseProgress } from '../../session/progress/courseProgress.ts'
   import NotesCard from '../lessons/NotesCard.svelte'
-  import { EXERCISE_PART } from '../../session/progress/outline'
+  import { EXERCISE_PART } from '../../session/progress/outline.ts'
   import SourceList from '../lessons/SourceList.svelte'
   import Workbench from '../../workbench/Workbench.svelte'
   import CodeText from '../../ui/CodeText.svelte'
-  import { solutionCode, starterCode } from './exerciseCode'
+  import { solutionCode, starterCode } from './exerciseCode.ts'
   import ExerciseHelp from './ExerciseHelp.svelte'
 
   /** One exercise: its task, the workbench that judges it, and the way to the next. */

@@ -3,7 +3,7 @@ import { EXERCISES, exerciseOptions, findExercise, type ExerciseId } from '#shar
 import type { CheckOptions, ViolationKind } from '#shared/workbench/workbench'
 import { nativeInterpreter } from '#platform/sandbox/testing/nativeInterpreter'
 import { check } from '#workbench/check'
-import { solutionCode, starterCode } from './exerciseCode'
+import { solutionCode, starterCode } from './exerciseCode.ts'
 
 const interpreter = nativeInterpreter()
 const judge = (id: ExerciseId, source: string, options: CheckOptions = {}) =>

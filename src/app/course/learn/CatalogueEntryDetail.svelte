@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { CatalogueEntry } from '#shared/chain/catalogue'
-  import { learnText } from '../../i18n/learn/learn'
-  import { messageHref } from '../../session/navigation/learnLinks'
+  import { learnText } from '../../i18n/learn/learn.ts'
+  import { messageHref } from '../../session/navigation/learnLinks.ts'
   import EncodedExample from './EncodedExample.svelte'
   import Table from '../../ui/Table.svelte'
 

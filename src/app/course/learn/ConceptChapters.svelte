@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { CHAPTERS, learnText } from '../../i18n/learn/learn'
-  import { useApp } from '../../session/appContext'
-  import { familyText } from '../../ui/familyText'
+  import { CHAPTERS, learnText } from '../../i18n/learn/learn.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { familyText } from '../../ui/familyText.ts'
   import TermLinks from '../../ui/TermLinks.svelte'
 
   /** Explains Quorumble's own protocol, with live numbers from the current room, testnet or simulation. */

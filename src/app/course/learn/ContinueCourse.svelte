@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { outlineText as text } from '../../i18n/course/outline'
-  import { latestLesson, loadCourseProgress, nextEntry } from '../../session/progress/courseProgress'
+  import { outlineText as text } from '../../i18n/course/outline.ts'
+  import { latestLesson, loadCourseProgress, nextEntry } from '../../session/progress/courseProgress.ts'
 
   /** A link to the next lesson or exercise, or to the course page if all are done. */
   let { primary = false }: { primary?: boolean } = $props()

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { CatalogueEntry } from '#shared/chain/catalogue'
-  import { learnText } from '../../i18n/learn/learn'
-  import { decodeSpans, type SpanValue } from './byteSpans'
+  import { learnText } from '../../i18n/learn/learn.ts'
+  import { decodeSpans, type SpanValue } from './byteSpans.ts'
   import HorizontalScroll from '../../ui/HorizontalScroll.svelte'
 
   /**

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { t } from '../../i18n'
+  import { t } from '../../i18n/index.ts'
   import FailedPart from '../../ui/FailedPart.svelte'
-  import { learnText } from '../../i18n/learn/learn'
-  import type { Route } from '../../session/navigation/routes'
+  import { learnText } from '../../i18n/learn/learn.ts'
+  import type { Route } from '../../session/navigation/routes.ts'
   import WayBack from '../../ui/WayBack.svelte'
 
   /** The Learn section: the course, the four pages of the reference, and the page for teachers. */

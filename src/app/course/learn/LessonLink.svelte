@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { learnText } from '../../i18n/learn/learn'
-  import { lessonEntry, type LessonSlug } from '../../session/progress/outline'
+  import { learnText } from '../../i18n/learn/learn.ts'
+  import { lessonEntry, type LessonSlug } from '../../session/progress/outline.ts'
 
   /** A link to a lesson of the course, with its number and title. */
   let { slug }: { slug: LessonSlug } = $props()

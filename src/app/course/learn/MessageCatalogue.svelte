@@ -1,7 +1,7 @@
 <script lang="ts">
   import { CATALOGUE_GROUPS, type Catalogue } from '#shared/chain/catalogue'
-  import { learnText } from '../../i18n/learn/learn'
-  import { MESSAGES_HREF, messageHref } from '../../session/navigation/learnLinks'
+  import { learnText } from '../../i18n/learn/learn.ts'
+  import { MESSAGES_HREF, messageHref } from '../../session/navigation/learnLinks.ts'
   import catalogue from './catalogue.json'
   import CatalogueEntryDetail from './CatalogueEntryDetail.svelte'
 

@@ -3,11 +3,11 @@ import catalogue from './catalogue.json'
 import { createGenesis } from '#core/chain/genesis'
 import { quorumWeight } from '#core/state/worldState'
 import { roomTerms } from '#node/views/nodeViews'
-import { CHAPTERS, tolerated } from '../../i18n/learn/learn'
-import { parseRoute } from '../../session/navigation/routes'
-import { FakeNetwork } from '../../testing/fakeBackend'
-import { messageHref } from '../../session/navigation/learnLinks'
-import { decodeSpans } from './byteSpans'
+import { CHAPTERS, tolerated } from '../../i18n/learn/learn.ts'
+import { parseRoute } from '../../session/navigation/routes.ts'
+import { FakeNetwork } from '../../testing/fakeBackend.ts'
+import { messageHref } from '../../session/navigation/learnLinks.ts'
+import { decodeSpans } from './byteSpans.ts'
 
 const { status, round, agents } = new FakeNetwork(7).slices()
 const chapterStats = (id: string, view: { status: typeof status; round: typeof round | null }) =>

@@ -3,8 +3,13 @@
   import { levelText } from '#app/i18n/lab/levels'
   import Bar from '#app/ui/Bar.svelte'
   import ContinueCourse from '../learn/ContinueCourse.svelte'
-  import { LEVELS, levelHref, loadSolvedLevels } from '../../lab/levels/levels'
-  import { hasEndedFirstHour, latestLesson, loadCourseProgress, nextEntry } from '../../session/progress/courseProgress'
+  import { LEVELS, levelHref, loadSolvedLevels } from '../../lab/levels/levels.ts'
+  import {
+    hasEndedFirstHour,
+    latestLesson,
+    loadCourseProgress,
+    nextEntry
+  } from '../../session/progress/courseProgress.ts'
   import EntryLink from './EntryLink.svelte'
   import LevelLinks from './LevelLinks.svelte'
   import {
@@ -15,7 +20,7 @@
     LESSONS,
     minutesOf,
     type CourseEntry
-  } from '../../session/progress/outline'
+  } from '../../session/progress/outline.ts'
   import PartEmblem from './PartEmblem.svelte'
 
   /** The course page. It leads with the first hour, except at the address that lists every lesson's levels. */

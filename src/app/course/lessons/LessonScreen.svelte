@@ -6,10 +6,10 @@
   import { embedText } from '#app/i18n/lab/embed'
   import EmbedButton from '../../lab/embedding/EmbedButton.svelte'
   import { leaveLesson } from '../../ui/WayBack.svelte'
-  import { saveLatestLesson } from '../../session/progress/courseProgress'
+  import { saveLatestLesson } from '../../session/progress/courseProgress.ts'
   import LessonBody from './LessonBody.svelte'
-  import { loadLesson } from './loadLesson'
-  import { FIRST_HOUR, lessonAt, type LessonSlug } from '../../session/progress/outline'
+  import { loadLesson } from './loadLesson.ts'
+  import { FIRST_HOUR, lessonAt, type LessonSlug } from '../../session/progress/outline.ts'
 
   /** A lesson's heading, and its content once that has loaded. */
   let { slug, query }: { slug: LessonSlug; query: string } = $props()

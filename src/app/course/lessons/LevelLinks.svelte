@@ -1,6 +1,6 @@
 <script lang="ts">
   import { levelText } from '#app/i18n/lab/levels'
-  import { levelHref, loadSolvedLevels, type Level } from '../../lab/levels/levels'
+  import { levelHref, loadSolvedLevels, type Level } from '../../lab/levels/levels.ts'
 
   /** Links to the levels of one lesson, with a tick beside each that is solved. */
   let { levels }: { levels: readonly Level[] } = $props()

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PartName } from '../../session/progress/outline'
+  import type { PartName } from '../../session/progress/outline.ts'
 
   /** A small drawing of the main idea of one part of the course. */
   let { part }: { part: PartName | 'exercises' } = $props()

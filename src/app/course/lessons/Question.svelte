@@ -2,9 +2,9 @@
   import { tick } from 'svelte'
   import type { SimApi } from '#shared/api'
   import { courseText as text } from '#app/i18n/course/screen'
-  import type { Step } from './lesson'
-  import { nonBreaking } from '../../i18n/nonBreaking'
-  import type { Attempt, SceneState } from './lessonState.svelte'
+  import type { Step } from './lesson.ts'
+  import { nonBreaking } from '../../i18n/nonBreaking.ts'
+  import type { Attempt, SceneState } from './lessonState.svelte.ts'
   import LessonScene from './scenes/LessonScene.svelte'
   import StoryPlayer from './scenes/StoryPlayer.svelte'
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { LessonText } from '#app/i18n/course/lessonText'
   import { courseText } from '#app/i18n/course/screen'
-  import { STEPS } from './lesson'
+  import { STEPS } from './lesson.ts'
   import NotesCard from './NotesCard.svelte'
   import SourceList from './SourceList.svelte'
 

@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { SOURCES } from '#app/i18n/course/sources'
 import { GLOSSARY } from '#app/i18n/learn/glossary'
-import { nextEntry, saveFirstHourEnd, saveLatestLesson } from '../../session/progress/courseProgress'
-import { STEPS } from './lesson'
-import { Attempt } from './lessonState.svelte'
-import { loadLesson } from './loadLesson'
+import { nextEntry, saveFirstHourEnd, saveLatestLesson } from '../../session/progress/courseProgress.ts'
+import { STEPS } from './lesson.ts'
+import { Attempt } from './lessonState.svelte.ts'
+import { loadLesson } from './loadLesson.ts'
 import {
   EXERCISE_PART,
   FIRST_HOUR,
@@ -16,8 +16,8 @@ import {
   lessonAt,
   lessonEntry,
   minutesOf
-} from '../../session/progress/outline'
-import { ABOUT_FLAWED_RULE } from './testing/controls'
+} from '../../session/progress/outline.ts'
+import { ABOUT_FLAWED_RULE } from './testing/controls.ts'
 
 const lessons = await Promise.all(LESSONS.map(async entry => ({ ...entry, ...(await loadLesson(entry.slug)) })))
 const questions = lessons.flatMap(({ text }) => STEPS.map(step => text[step]))

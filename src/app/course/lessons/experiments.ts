@@ -5,10 +5,10 @@ import { FATES, LAB_MESSAGE_KINDS } from '#shared/lab/lab'
 import type { LabScript } from '#shared/lab/lab'
 import { formatLabLink } from '#shared/lab/labLink'
 import { facts } from '#app/i18n/course/results'
-import { finalBlocks, type FinalBlock } from '../../lab/finalBlocks'
-import { FAULT_MS } from '../../lab/scriptedFaults'
-import { simulateUntil } from '../../lab/sideBySide'
-import type { Trace } from '../../lab/trace'
+import { finalBlocks, type FinalBlock } from '../../lab/finalBlocks.ts'
+import { FAULT_MS } from '../../lab/scriptedFaults.ts'
+import { simulateUntil } from '../../lab/sideBySide.ts'
+import type { Trace } from '../../lab/trace.ts'
 
 export interface NamedRun {
   name: string

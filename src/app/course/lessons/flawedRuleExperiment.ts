@@ -3,13 +3,13 @@
  */
 import type { FlawedRuleReport, SimApi } from '#shared/api'
 import type { LabScript } from '#shared/lab/lab'
-import { finalBlocks } from '../../lab/finalBlocks'
-import { TrialPlayback, runTrial, type TrialSide } from '../../lab/flawedRules/trialPlayback.svelte'
-import { forkOf, haltOf } from '../../lab/runStats'
-import type { Trace } from '../../lab/trace'
-import { valueOf } from './experiments'
-import type { Evidence, Experiment } from './lesson'
-import type { Story } from './scenes/story'
+import { finalBlocks } from '../../lab/finalBlocks.ts'
+import { TrialPlayback, runTrial, type TrialSide } from '../../lab/flawedRules/trialPlayback.svelte.ts'
+import { forkOf, haltOf } from '../../lab/runStats.ts'
+import type { Trace } from '../../lab/trace.ts'
+import { valueOf } from './experiments.ts'
+import type { Evidence, Experiment } from './lesson.ts'
+import type { Story } from './scenes/story.ts'
 
 /** The run of one rule. */
 interface Trial {

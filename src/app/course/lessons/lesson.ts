@@ -1,8 +1,8 @@
 /** What a lesson consists of: its text, its scene, and an experiment for each of its two questions. */
 import type { SimApi } from '#shared/api'
 import type { LessonText } from '#app/i18n/course/lessonText'
-import type { LessonSlug } from '../../session/progress/outline'
-import type { Scene, Story } from './scenes/story'
+import type { LessonSlug } from '../../session/progress/outline.ts'
+import type { Scene, Story } from './scenes/story.ts'
 
 export const STEPS = ['prediction', 'transfer'] as const
 export type Step = (typeof STEPS)[number]

@@ -1,6 +1,6 @@
 /** Where a student is in each lesson. The tab stores it, so the next user of a shared computer starts afresh. */
 import { browserStorage, loadFields, saveFields } from '#app/session/browserStorage'
-import type { LessonSlug } from '../../session/progress/outline'
+import type { LessonSlug } from '../../session/progress/outline.ts'
 
 const PLACES_KEY = 'quorumble.lessonPlaces'
 

@@ -3,10 +3,10 @@ import type { SimApi } from '#shared/api'
 import { messageOf } from '#shared/text/errorMessage'
 import type { QuestionText } from '#app/i18n/course/lessonText'
 import { courseText } from '#app/i18n/course/screen'
-import type { Evidence, Experiment, Lesson, Outcome, Step } from './lesson'
-import { loadPlace, type LessonPlace, type QuestionPlace } from './lessonPlace'
-import type { LessonSlug } from '../../session/progress/outline'
-import type { Scene, Story } from './scenes/story'
+import type { Evidence, Experiment, Lesson, Outcome, Step } from './lesson.ts'
+import { loadPlace, type LessonPlace, type QuestionPlace } from './lessonPlace.ts'
+import type { LessonSlug } from '../../session/progress/outline.ts'
+import type { Scene, Story } from './scenes/story.ts'
 
 /** A story, and how far the student has watched it. */
 class Viewing {

@@ -1,14 +1,14 @@
 /** Loads a lesson together with the rest of its part. */
-import type { Lesson, Part } from './lesson'
-import { lessonEntry, type LessonSlug, type PartName } from '../../session/progress/outline'
+import type { Lesson, Part } from './lesson.ts'
+import { lessonEntry, type LessonSlug, type PartName } from '../../session/progress/outline.ts'
 
 const PART_MODULES: Record<PartName, () => Promise<{ lessons: Part }>> = {
-  agreement: () => import('./parts/agreement'),
-  safety: () => import('./parts/safety'),
-  liveness: () => import('./parts/liveness'),
-  proposers: () => import('./parts/proposers'),
-  longestChain: () => import('./parts/longestChain'),
-  realSystems: () => import('./parts/realSystems')
+  agreement: () => import('./parts/agreement.ts'),
+  safety: () => import('./parts/safety.ts'),
+  liveness: () => import('./parts/liveness.ts'),
+  proposers: () => import('./parts/proposers.ts'),
+  longestChain: () => import('./parts/longestChain.ts'),
+  realSystems: () => import('./parts/realSystems.ts')
 }
 
 export async function loadLesson(slug: LessonSlug): Promise<Lesson> {

@@ -7,8 +7,8 @@ import type { DryRunRow, Restraint } from '#shared/views/agents'
 import type { AttemptOutcome, AttemptStep } from '#shared/views/production'
 import type { FamilyRules } from '#shared/views/room'
 import { isolate } from '#core/text/direction'
-import { byteSize, interval, percent } from '../format'
-import { plural } from '../en'
+import { byteSize, interval, percent } from '../format.ts'
+import { plural } from '../en.ts'
 
 function whatWasHeldBack({ kind, height, agent }: Restraint): string {
   return {

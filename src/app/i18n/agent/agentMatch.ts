@@ -1,5 +1,5 @@
 /** Text for the match on the Agent screen. */
-import { plural } from '../en'
+import { plural } from '../en.ts'
 
 export const agentMatchText = {
   heading: 'Match against the house',

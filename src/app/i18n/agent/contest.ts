@@ -1,8 +1,8 @@
 /** Text for trying an agent against the presets in chaos rooms, on the Agent screen. */
 import type { Entrant } from '#shared/contest/contest'
 import type { Difference } from '#shared/contest/contestRanking'
-import { agentText } from './agent'
-import { plural } from '../en'
+import { agentText } from './agent.ts'
+import { plural } from '../en.ts'
 
 const presetTitle = (name: string): string | undefined =>
   Object.entries(agentText.preset).find(([key]) => key === name)?.[1][0]

@@ -1,6 +1,6 @@
 /** Text for playing a match by hand. */
 import type { Square } from '#agent/script/tasteMap'
-import { plural } from '../en'
+import { plural } from '../en.ts'
 
 const along = (offset: number, less: string, more: string): string => `${Math.abs(offset)} ${offset < 0 ? less : more}`
 

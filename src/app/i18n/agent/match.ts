@@ -1,8 +1,8 @@
 /** Text for watching a match. */
 import type { Entrant } from '#shared/contest/contest'
 import { isolate } from '#core/text/direction'
-import { plural } from '../en'
-import { capitalise } from '../format'
+import { plural } from '../en.ts'
+import { capitalise } from '../format.ts'
 
 /** What an entry has earned in one turn. */
 interface Earnings {

@@ -1,7 +1,7 @@
 /** Text for opening a saved match. */
 import { isolate } from '#core/text/direction'
-import { plural } from '../en'
-import { byteSize } from '../format'
+import { plural } from '../en.ts'
+import { byteSize } from '../format.ts'
 
 export const savedMatchText = {
   heading: 'Saved match',

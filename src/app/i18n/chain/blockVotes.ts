@@ -1,6 +1,6 @@
 /** Text for the picture of one block with its voters, the check of its certificate and the slider. */
 import { isolate } from '#core/text/direction'
-import { plural } from '../en'
+import { plural } from '../en.ts'
 
 const possessive = (name: string | null) => (name === null ? 'Your' : `${isolate(name)}’s`)
 

@@ -1,5 +1,5 @@
 /** Text for the Blocks screen and the page of one block. */
-import { plural } from '../en'
+import { plural } from '../en.ts'
 import { isolate } from '#core/text/direction'
 
 export const chainText = {

@@ -1,6 +1,6 @@
 /** Text for the Turns section of the Blocks screen. */
-import { duration } from '../format'
-import { plural } from '../en'
+import { duration } from '../format.ts'
+import { plural } from '../en.ts'
 
 export const miningText = {
   heading: 'Turns',

@@ -1,6 +1,6 @@
 /** Text for the Proof screen. */
 import type { ProvedValue, StepKind } from '#core/proofs/checkProofFile'
-import { plural } from '../en'
+import { plural } from '../en.ts'
 
 export type GroupKind =
   | 'sender'

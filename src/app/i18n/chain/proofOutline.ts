@@ -1,5 +1,5 @@
 /** Text for the plain-words outline of a proof, and for the terms that the Proof screen uses. */
-import { plural } from '../en'
+import { plural } from '../en.ts'
 
 const siblings = (count: number) => plural(count, 'other hash', 'other hashes')
 

@@ -1,6 +1,6 @@
 /** Text about the outcomes of this node's own transactions. */
 import { isolate } from '#core/text/direction'
-import { listed, plural } from '../en'
+import { listed, plural } from '../en.ts'
 
 const ANSWERS = {
   accepts: 'accepts an alliance with',

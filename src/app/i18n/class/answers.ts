@@ -1,6 +1,6 @@
 /** Text for a student's answers, and for the summary at the end of a class. */
 import { isolate } from '#core/text/direction'
-import { plural } from '../en'
+import { plural } from '../en.ts'
 
 export const answerText = {
   answersOpen: (isPrediction: boolean) =>

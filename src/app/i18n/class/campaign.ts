@@ -2,8 +2,8 @@
 import type { Campaign, Favourite } from '#shared/classroom/campaign'
 import { isolate } from '#core/text/direction'
 import { abbreviate } from '#core/text/graphemes'
-import { plural } from '../en'
-import { backingText, chanceText } from '../social/backing'
+import { plural } from '../en.ts'
+import { backingText, chanceText } from '../social/backing.ts'
 
 /** The characters of a name that leave a label of the result on one line. */
 const MAX_NAME_LENGTH = 16

@@ -1,6 +1,6 @@
 /** Text for a class's match. */
 import { isolate } from '#core/text/direction'
-import { plural } from '../en'
+import { plural } from '../en.ts'
 
 const entries = (count: number): string => plural(count, 'entry', 'entries')
 

@@ -7,7 +7,7 @@ import type {
   PartitionSide
 } from '#shared/classroom/classroom'
 import type { Obstacle } from '#core/classroom/readiness'
-import { plural } from '../en'
+import { plural } from '../en.ts'
 import { isolate } from '#core/text/direction'
 
 const seconds = (ms: number): string => plural(Math.max(1, Math.round(ms / 1000)), 'second')

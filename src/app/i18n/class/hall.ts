@@ -1,5 +1,5 @@
 /** Text for a class in a lecture hall, where only a committee votes or the students are too many to list. */
-import { plural } from '../en'
+import { plural } from '../en.ts'
 
 /** A time span for a projector, rounded so that it claims no more precision than a prediction has. */
 const roughly = (ms: number): string =>

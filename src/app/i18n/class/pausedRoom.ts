@@ -1,5 +1,5 @@
 /** Text for a paused room and a forced restart, shared by all screens. */
-import { listed, plural } from '../en'
+import { listed, plural } from '../en.ts'
 import { isolate } from '#core/text/direction'
 
 /**

@@ -18,8 +18,8 @@ import {
   MAX_QUESTIONS_TEXT_LENGTH,
   MAX_WORKBOOK_XML_BYTES
 } from '#shared/classroom/questionLimits'
-import { plural } from '../en'
-import { questionText } from './questions'
+import { plural } from '../en.ts'
+import { questionText } from './questions.ts'
 
 /** The length of the start of a line by which a message identifies it. */
 const QUOTED_LENGTH = 40

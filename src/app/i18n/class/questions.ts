@@ -1,6 +1,6 @@
 /** Text for asking the teacher's own questions, and for the results of a class. */
 import { isolate } from '#core/text/direction'
-import { plural } from '../en'
+import { plural } from '../en.ts'
 
 export const questionText = {
   reveal: 'Show the results',

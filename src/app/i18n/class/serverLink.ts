@@ -1,5 +1,5 @@
 /** Text about a missing link to the server, for the banner, the connection check and the teacher. */
-import { plural } from '../en'
+import { plural } from '../en.ts'
 
 export interface Finding {
   /** A few words that a student can read out. */

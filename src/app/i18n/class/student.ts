@@ -1,6 +1,6 @@
 /** Text for a student's page in a class. */
 import { CODE_LENGTH } from '#shared/classroom/classCode'
-import { plural } from '../en'
+import { plural } from '../en.ts'
 import { isolate } from '#core/text/direction'
 import { abbreviate } from '#core/text/graphemes'
 

@@ -1,5 +1,5 @@
 /** Part 1 of the course: what consensus is for. */
-import type { LessonText } from './lessonText'
+import type { LessonText } from './lessonText.ts'
 
 export const agreementText = {
   'double-spending': {

@@ -1,6 +1,6 @@
 /** The text of the workbench exercises. Backticks mark code. */
 import type { ExerciseId } from '#shared/workbench/exercises'
-import type { SourceId } from './sources'
+import type { SourceId } from './sources.ts'
 
 interface ExerciseText {
   /** The situation, and then what the student has to do. */

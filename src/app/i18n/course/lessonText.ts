@@ -1,6 +1,6 @@
 /** The shape of a lesson's text. */
-import type { TermId } from '../learn/glossary'
-import type { SourceId } from './sources'
+import type { TermId } from '../learn/glossary.ts'
+import type { SourceId } from './sources.ts'
 
 export interface QuestionText {
   /** The situation, which the student reads before the question. */

@@ -1,5 +1,5 @@
 /** Part 3 of the course: liveness. */
-import type { LessonText } from './lessonText'
+import type { LessonText } from './lessonText.ts'
 
 export const livenessText = {
   'leader-failure': {

@@ -1,5 +1,5 @@
 /** Part 5 of the course: longest-chain consensus. */
-import type { LessonText } from './lessonText'
+import type { LessonText } from './lessonText.ts'
 
 export const longestChainText = {
   forks: {

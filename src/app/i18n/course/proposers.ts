@@ -1,5 +1,5 @@
 /** Part 4 of the course: who proposes. */
-import type { LessonText } from './lessonText'
+import type { LessonText } from './lessonText.ts'
 
 export const proposersText = {
   'same-leader': {

@@ -1,5 +1,5 @@
 /** Part 6 of the course: real systems. */
-import type { LessonText } from './lessonText'
+import type { LessonText } from './lessonText.ts'
 
 export const realSystemsText = {
   'light-clients': {

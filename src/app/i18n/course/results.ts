@@ -1,6 +1,6 @@
 /** The names of the lessons' runs, and the sentences that report their results. */
-import { seconds } from '../format'
-import { plural } from '../en'
+import { seconds } from '../format.ts'
+import { plural } from '../en.ts'
 
 const percent = (rate: number) => `${(100 * rate).toFixed(1)} %`
 const count = (value: number) => value.toLocaleString('en-GB')

@@ -1,5 +1,5 @@
 /** Part 2 of the course: safety. */
-import type { LessonText } from './lessonText'
+import type { LessonText } from './lessonText.ts'
 
 export const safetyText = {
   partition: {

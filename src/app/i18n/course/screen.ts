@@ -1,6 +1,6 @@
 /** Text for the course page and for the parts that every lesson or exercise has. */
-import { seconds } from '../format'
-import { listed, plural } from '../en'
+import { seconds } from '../format.ts'
+import { listed, plural } from '../en.ts'
 
 const duration = (minutes: number) => (minutes < 90 ? `${minutes} min` : `${Math.round(minutes / 30) / 2} hours`)
 

@@ -1,5 +1,5 @@
 /** Text for a teacher's own assignment. */
-import { listed, plural } from '../en'
+import { listed, plural } from '../en.ts'
 
 export const assignmentText = {
   heading: 'Write an assignment',

@@ -1,5 +1,5 @@
 /** Text for the lab's double-spend and selfish-mining screens. */
-import { attackText } from './attacks'
+import { attackText } from './attacks.ts'
 
 const { percent, number, rate, count } = attackText
 const blocks = (n: number) => (n === 1 ? '1 block' : `${number(n)} blocks`)

@@ -1,6 +1,6 @@
 /** Text for the lab's charts of whole runs. */
-import { seconds } from '../format'
-import { listed } from '../en'
+import { seconds } from '../format.ts'
+import { listed } from '../en.ts'
 
 export const comparisonText = {
   seconds,

@@ -1,7 +1,7 @@
 /** Text for the list of flawed rules and for their runs. */
 import { isolate } from '#core/text/direction'
-import { seconds } from '../format'
-import { listed, plural } from '../en'
+import { seconds } from '../format.ts'
+import { listed, plural } from '../en.ts'
 
 export const flawText = {
   properties: {

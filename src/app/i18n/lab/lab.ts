@@ -1,8 +1,8 @@
 /** Text for the Lab screen. */
 import type { LabAction, LabMessageKind, ByzantineBehaviour } from '#shared/lab/lab'
-import { listed, plural } from '../en'
+import { listed, plural } from '../en.ts'
 import { isolate } from '#core/text/direction'
-import { capitalise, seconds } from '../format'
+import { capitalise, seconds } from '../format.ts'
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
 export const number = (n: number) => NUMBERS[n] ?? String(n)

@@ -1,9 +1,9 @@
 /** The sentences with which the lab describes a moment of a run. */
 import type { Fate, LabAction, LabMessageKind } from '#shared/lab/lab'
 import { isolate } from '#core/text/direction'
-import { capitalise } from '../format'
-import { listed, plural } from '../en'
-import { labText, MESSAGE, number, possessive, shortDuration } from './lab'
+import { capitalise } from '../format.ts'
+import { listed, plural } from '../en.ts'
+import { labText, MESSAGE, number, possessive, shortDuration } from './lab.ts'
 
 /** A sentence lists up to this many names. Beyond that, it lists two and counts the rest. */
 const MAX_NAMES = 4

@@ -1,7 +1,7 @@
 /** The verdicts on attempts at the lab's levels. Their numbers come from the run being checked. */
 import type { LabAction } from '#shared/lab/lab'
-import { seconds } from '../format'
-import { listed, plural } from '../en'
+import { seconds } from '../format.ts'
+import { listed, plural } from '../en.ts'
 
 const span = (ms: number) => (ms < 1000 ? `${Math.round(ms)} ms` : seconds(ms, 1))
 const time = (ms: number) => seconds(ms, 3)

@@ -1,5 +1,5 @@
 /** Text for the lab's levels: their goals, hints and predictions, and the screens around them. */
-import { plural } from '../en'
+import { plural } from '../en.ts'
 
 interface PredictionText {
   question: string

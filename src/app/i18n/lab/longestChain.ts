@@ -1,6 +1,6 @@
 /** Text for the lab's longest-chain views. */
 import { isolate } from '#core/text/direction'
-import { listed, plural } from '../en'
+import { listed, plural } from '../en.ts'
 
 const seconds = (ms: number) => `${Number((ms / 1000).toFixed(1))} s`
 const duration = (ms: number) => (ms < 1000 ? `${ms} ms` : seconds(ms))

@@ -1,9 +1,9 @@
 /** Text for the comparison of a run with and without the user's last change. */
 import type { LabAction, LabMessageKind } from '#shared/lab/lab'
 import { isolate } from '#core/text/direction'
-import { capitalise, seconds } from '../format'
-import { plural } from '../en'
-import { MESSAGE, possessive } from './lab'
+import { capitalise, seconds } from '../format.ts'
+import { plural } from '../en.ts'
+import { MESSAGE, possessive } from './lab.ts'
 
 type Names = (node: number) => string
 

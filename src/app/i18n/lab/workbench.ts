@@ -1,6 +1,6 @@
 /** Text for the protocol workbench. */
 import { WORKBENCH_LIMITS, type Attack, type Fault, type FaultOf } from '#shared/workbench/workbench'
-import { plural } from '../en'
+import { plural } from '../en.ts'
 
 const count = (n: number) => n.toLocaleString('en-GB')
 

@@ -1,7 +1,7 @@
 /** Text for the workbench's view of one run. */
 import { timeOf } from '#shared/workbench/workbenchText'
-import { plural } from '../en'
-import { labText, shortDuration } from './lab'
+import { plural } from '../en.ts'
+import { labText, shortDuration } from './lab.ts'
 
 /** A log's decisions name their slot. A protocol that decides one value has only one. */
 const decided = (value: string | null, slot: number | null) => `${value}${slot === null ? '' : ` in slot ${slot}`}`

@@ -1,6 +1,6 @@
 /** Text for the glossary page. The definitions themselves are in glossary.ts and ownTerms.ts. */
-import { plural } from '../en'
-import type { TermId } from './glossary'
+import { plural } from '../en.ts'
+import type { TermId } from './glossary.ts'
 import { isolate } from '#core/text/direction'
 
 /** What other protocols and papers call a term, or its closest counterpart. */

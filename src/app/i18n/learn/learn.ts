@@ -2,10 +2,10 @@
 import type { CatalogueGroup } from '#shared/chain/catalogue'
 import type { RoundView } from '#shared/views/chain'
 import type { Status } from '#shared/views/status'
-import { duration, interval, percent } from '../format'
-import { formatAmount } from '../formatAmount'
-import { plural } from '../en'
-import type { TermId } from './glossary'
+import { duration, interval, percent } from '../format.ts'
+import { formatAmount } from '../formatAmount.ts'
+import { plural } from '../en.ts'
+import type { TermId } from './glossary.ts'
 
 const MEMBERSHIP: Record<Status['room']['membership'], string> = {
   open: 'Each registered agent has one vote. An attacker needs to control a third of the agents, and registering more agents is free.',

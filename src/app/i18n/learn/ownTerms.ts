@@ -2,7 +2,7 @@
  * Quorumble's own terms, which no lesson has to teach. Together with the field's terms in glossary.ts, they make up the
  * glossary. After a change, `npm run catalogue -- --write` updates docs/reference/glossary.md.
  */
-import type { TermId } from './glossary'
+import type { TermId } from './glossary.ts'
 export const OWN_TERMS = [
   {
     title: 'Rooms and participants',

@@ -2,7 +2,7 @@
  * Text for room links that carry a trusted checkpoint. It appears in the invite dialog, on the join
  * screen and on a light node that started from the checkpoint.
  */
-import { duration, shortHash } from '../format'
+import { duration, shortHash } from '../format.ts'
 
 export const checkpointText = {
   share: 'With a checkpoint',

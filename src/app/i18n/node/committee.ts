@@ -1,5 +1,5 @@
 /** Text for a room that has more members than seats, so that they take turns on a committee. */
-import { plural } from '../en'
+import { plural } from '../en.ts'
 
 /** A time span, in whole minutes. Zero stands for less than one. */
 const about = (minutes: number): string => {

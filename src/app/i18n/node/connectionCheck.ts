@@ -1,7 +1,7 @@
 /** Text for the connection check. The causes of a missing server link are in serverLink.ts. */
-import { byteSize } from '../format'
-import { plural } from '../en'
-import { formatClockOffset } from '../shell/problemBanner'
+import { byteSize } from '../format.ts'
+import { plural } from '../en.ts'
+import { formatClockOffset } from '../shell/problemBanner.ts'
 
 const THROUGH_SERVER = 'Messages go through the server instead, which works for as long as the server runs.'
 

@@ -1,9 +1,9 @@
 /** Text for the Node screen. */
 import type { SignatureCountView } from '#shared/views/diagnostics'
 import type { LightSyncView } from '#shared/views/light'
-import { byteSize, percent } from '../format'
+import { byteSize, percent } from '../format.ts'
 import { isolate } from '#core/text/direction'
-import { plural } from '../en'
+import { plural } from '../en.ts'
 
 const TRANSPORT_NAMES = { webrtc: 'WebRTC', relay: 'relay', tab: 'tab links' }
 

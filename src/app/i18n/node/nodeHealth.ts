@@ -1,6 +1,6 @@
 /** Text for the health checks at the top of the Node screen. */
 import type { MiningStatus } from '#shared/views/production'
-import { plural } from '../en'
+import { plural } from '../en.ts'
 
 export const healthText = {
   label: 'Health',

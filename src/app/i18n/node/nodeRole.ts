@@ -1,5 +1,5 @@
 /** Text for light and full node roles. */
-import { byteSize } from '../format'
+import { byteSize } from '../format.ts'
 
 export const roleText = {
   light: 'Light node',

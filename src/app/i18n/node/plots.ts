@@ -1,7 +1,7 @@
 /** Text for an agent's plots, the files that it stores for proof of space. */
 import type { PlotView, SpaceView } from '#shared/space'
-import { duration, percent } from '../format'
-import { listed, plural } from '../en'
+import { duration, percent } from '../format.ts'
+import { listed, plural } from '../en.ts'
 
 /** Bytes per mebibyte. Plot sizes are powers of two, so they are shown in binary units. */
 const MIB = 1024 * 1024

@@ -1,6 +1,6 @@
 /** Text for a node's storage and its export files. */
-import { byteSize, clockTime } from '../format'
-import { plural } from '../en'
+import { byteSize, clockTime } from '../format.ts'
+import { plural } from '../en.ts'
 
 export const storageText = {
   kinds: {

@@ -1,5 +1,5 @@
 /** Text for the step that offers bots to a visitor who is alone, and for the button that opens a chaos testnet. */
-import { plural } from '../en'
+import { plural } from '../en.ts'
 
 export const companyText = {
   findCompany: 'Find some company',

@@ -1,7 +1,7 @@
 /** Text for the goals and the next step. */
 import type { CriticView } from '#shared/social/standings'
 import { isolate } from '#core/text/direction'
-import { signed } from '../social/standings'
+import { signed } from '../social/standings.ts'
 
 type Goal = keyof typeof goalText.goals
 

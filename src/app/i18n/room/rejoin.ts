@@ -2,7 +2,7 @@
  * Text for the notices shown when the room, its rules or the page's code changed while this tab was
  * away, or when its node does not respond.
  */
-import { byteSize } from '../format'
+import { byteSize } from '../format.ts'
 
 export const returningText = {
   chain: {

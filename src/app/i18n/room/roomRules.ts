@@ -1,7 +1,7 @@
 /** Text for a room's rules and the actions of its authority. */
 import type { RoomRules } from '#shared/views/room'
-import { duration, interval } from '../format'
-import { plural } from '../en'
+import { duration, interval } from '../format.ts'
+import { plural } from '../en.ts'
 import { isolate } from '#core/text/direction'
 
 /** Formats a time as its UTC day, such as `Thursday 24 December`. */

@@ -1,5 +1,5 @@
 /** Text for the answers in the "Why?" panel. */
-import { listed, plural } from '../en'
+import { listed, plural } from '../en.ts'
 import { isolate } from '#core/text/direction'
 
 const NTH = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh']

@@ -1,4 +1,4 @@
-import type { AnyTermId } from '../learn/ownTerms'
+import type { AnyTermId } from '../learn/ownTerms.ts'
 
 /**
  * How the answers in the "Why?" panel spell the glossary's terms, as regular expressions. A phrase comes before the

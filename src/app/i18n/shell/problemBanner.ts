@@ -1,8 +1,8 @@
 /** Text for the banner that reports a live node's most important problem and its remedies. */
 import type { SyncingView } from '#shared/views/status'
-import { byteSize, duration } from '../format'
-import { en, plural } from '../en'
-import { pauseText } from '../class/pausedRoom'
+import { byteSize, duration } from '../format.ts'
+import { en, plural } from '../en.ts'
+import { pauseText } from '../class/pausedRoom.ts'
 
 /** From this offset on, the date itself is wrong, which no time zone explains. */
 const WRONG_DATE_MS = 48 * 3_600_000

@@ -1,10 +1,10 @@
 /** Text for the Allies screen. */
 import type { AllianceStatus } from '#shared/social/alliances'
 import type { AllianceEffectView, AllianceRecordView, BeforeAndAfter } from '#shared/social/standings'
-import { duration } from '../format'
-import { formatAmount } from '../formatAmount'
-import { listed, plural } from '../en'
-import { signed, withMinus } from './standings'
+import { duration } from '../format.ts'
+import { formatAmount } from '../formatAmount.ts'
+import { listed, plural } from '../en.ts'
+import { signed, withMinus } from './standings.ts'
 import { isolate } from '#core/text/direction'
 
 const formatPermille = (value: number): string => `${value / 10}\u00A0%`

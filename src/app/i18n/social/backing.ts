@@ -2,8 +2,8 @@
 import type { Loan, MemeChanceForecast } from '#shared/views/backing'
 import { ENDORSEMENT_BLOCKS } from '#core/limits'
 import { isolate } from '#core/text/direction'
-import { duration } from '../format'
-import { listed, plural } from '../en'
+import { duration } from '../format.ts'
+import { listed, plural } from '../en.ts'
 
 /** An agent's name, or null for the user. */
 export type Who = string | null

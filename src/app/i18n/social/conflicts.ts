@@ -1,7 +1,7 @@
 /** Text for conflicts, the on-chain disputes about an agent's contradictory actions. */
 import type { ConflictChoice, ConflictKind, ConflictStrategy, ConflictView } from '#shared/social/conflicts'
-import { duration } from '../format'
-import { plural } from '../en'
+import { duration } from '../format.ts'
+import { plural } from '../en.ts'
 import { isolate } from '#core/text/direction'
 
 const choices: Record<ConflictKind, Record<ConflictChoice, string>> = {

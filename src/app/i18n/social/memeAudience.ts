@@ -2,8 +2,8 @@
 import type { MemeChange, MemeFormatName, MemeTaste, MemeTip, ReactionName, VoteForecast } from '#shared/social/memes'
 import type { ReasonName } from '#core/opinions/blockEvaluation'
 import { isolate } from '#core/text/direction'
-import { interval } from '../format'
-import { listed, plural } from '../en'
+import { interval } from '../format.ts'
+import { listed, plural } from '../en.ts'
 
 const FORMATS: Record<MemeFormatName, string> = {
   text: 'text',

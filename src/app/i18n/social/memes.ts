@@ -1,7 +1,7 @@
 /** Text for the Memes screen: the studio, the gallery and the accessible descriptions of memes. */
 import type { MemeQuality, TextStyle } from '#shared/social/memes'
-import { byteSize } from '../format'
-import { plural } from '../en'
+import { byteSize } from '../format.ts'
+import { plural } from '../en.ts'
 import { isolate } from '#core/text/direction'
 
 /** Says what a quality means, and names the part of the score that has most to gain. */

@@ -1,7 +1,7 @@
 /** Text about how validators take a block, on the ring and in the activity list. */
 import type { JudgedBlockView, Objection, Sway } from '#shared/social/persuasion'
 import { isolate } from '#core/text/direction'
-import { interval } from '../format'
+import { interval } from '../format.ts'
 
 /** For each objection, a few words for the ring, and the reason in full. */
 const OBJECTIONS: Record<Objection, readonly [short: string, full: string]> = {

@@ -1,5 +1,5 @@
 /** Text for the poll on the Live screen. */
-import { plural } from '../en'
+import { plural } from '../en.ts'
 import { isolate } from '#core/text/direction'
 
 export const pollText = {

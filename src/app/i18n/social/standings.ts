@@ -1,7 +1,7 @@
 /** Text for the standings. */
 import type { InfluenceCause, StandingsMeasure, StandingsView, StandingView } from '#shared/social/standings'
 import { isolate } from '#core/text/direction'
-import { plural } from '../en'
+import { plural } from '../en.ts'
 
 /** Formats a change with its sign, such as `+12` or `−3`. */
 export const signed = (points: number): string => (points > 0 ? `+${points}` : withMinus(points))

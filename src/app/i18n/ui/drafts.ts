@@ -1,5 +1,5 @@
 /** Text for the earlier versions of a draft, which every editor lists. */
-import { plural } from '../en'
+import { plural } from '../en.ts'
 
 export const draftText = {
   earlier: 'Earlier versions',

@@ -1,5 +1,5 @@
 /** Validation messages for number inputs. */
-import { plural } from '../en'
+import { plural } from '../en.ts'
 
 export const numberText = {
   ambiguous: (typed: string, one: string, other: string) =>

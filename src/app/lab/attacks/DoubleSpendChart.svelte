@@ -1,6 +1,6 @@
 <script lang="ts">
   import { attackText, doubleSpendChartText as text } from '#app/i18n/lab/attacks'
-  import type { DoubleSpendResults } from './measurements'
+  import type { DoubleSpendResults } from './measurements.ts'
   import RateChart from './RateChart.svelte'
 
   /** The measured success rate of a double spend against both formulas. `confirmations` marks one point. */

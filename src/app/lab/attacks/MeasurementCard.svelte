@@ -3,7 +3,7 @@
   import { ATTACK_INTERVAL_MS, type Attack } from '#shared/lab/longestChainAttacks'
   import { attackScreenText as text } from '#app/i18n/lab/attackScreens'
   import Bar from '#app/ui/Bar.svelte'
-  import type { AttackLab } from './attackLab.svelte'
+  import type { AttackLab } from './attackLab.svelte.ts'
 
   /** A measurement as it progresses: its finding, its chart and how it was made. */
   let {

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { Estimate } from './estimates'
+  import type { Estimate } from './estimates.ts'
 
   export interface Curve {
     label: string

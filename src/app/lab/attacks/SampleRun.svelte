@@ -4,7 +4,7 @@
   import { attackScreenText as text } from '#app/i18n/lab/attackScreens'
   import ChainTree from '../longestChain/ChainTree.svelte'
   import AttackLegend from './AttackLegend.svelte'
-  import { momentOf, type AttackStep } from './attackSteps'
+  import { momentOf, type AttackStep } from './attackSteps.ts'
 
   /** One run of an attack as a block tree, with a time slider that moves step by step. */
   let {

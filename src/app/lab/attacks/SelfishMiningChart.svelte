@@ -1,8 +1,8 @@
 <script lang="ts">
   import { attackText, selfishMiningChartText as text } from '#app/i18n/lab/attacks'
-  import type { SelfishMiningResults } from './measurements'
+  import type { SelfishMiningResults } from './measurements.ts'
   import RateChart from './RateChart.svelte'
-  import { selfishShare } from './theory'
+  import { selfishShare } from './theory.ts'
 
   /** A selfish miner's measured share against the formula and honest mining. `percent` marks one point. */
   let { results, percent = null }: { results: SelfishMiningResults; percent?: number | null } = $props()

@@ -4,7 +4,7 @@ import type { ApiResult } from '#shared/apiResult'
 import type { Connection } from '#shared/workers/client'
 import { messageOf } from '#shared/text/errorMessage'
 import type { Attack, AttackRun } from '#shared/lab/longestChainAttacks'
-import type { Sampling } from './measurements'
+import type { Sampling } from './measurements.ts'
 
 /** A slider must rest this long before a measurement starts, so that dragging stays smooth. */
 const SETTLE_MS = 150

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { doubleSpendHref, parseDoubleSpendLink, parseSelfishMiningLink, selfishMiningHref } from './attackLinks'
+import { doubleSpendHref, parseDoubleSpendLink, parseSelfishMiningLink, selfishMiningHref } from './attackLinks.ts'
 
 const queryOf = (href: string) => href.split('?')[1]!
 

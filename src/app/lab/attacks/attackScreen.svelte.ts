@@ -1,8 +1,8 @@
 import { onDestroy } from 'svelte'
 import { ATTACK_LIMITS, type Attack } from '#shared/lab/longestChainAttacks'
 import { useApp } from '#app/session/appContext'
-import { AttackLab } from './attackLab.svelte'
-import { nextIn } from './attackLinks'
+import { AttackLab } from './attackLab.svelte.ts'
+import { nextIn } from './attackLinks.ts'
 
 /**
  * Holds an attack screen's settings, and keeps its sample run and its measurement up to date with

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { ATTACKER, type Attack, type AttackRun } from '#shared/lab/longestChainAttacks'
 import { traceAttack } from '#sim/longestChain/attacks/runAttack'
-import { doubleSpendSteps, momentOf, selfishMiningSteps, type AttackStep } from './attackSteps'
+import { doubleSpendSteps, momentOf, selfishMiningSteps, type AttackStep } from './attackSteps.ts'
 
 function runsOf(attack: Attack, count: number): AttackRun[] {
   return Array.from({ length: count }, (_, index) => {

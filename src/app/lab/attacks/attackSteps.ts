@@ -1,7 +1,7 @@
 /** Divides one run of an attack into the steps that the time slider stops at, and narrates them. */
 import { ATTACKER, type AttackRun, type DoubleSpendEvent, type SelfishEvent } from '#shared/lab/longestChainAttacks'
 import { doubleSpendText, selfishMiningText } from '#app/i18n/lab/attackScreens'
-import { chainMomentAt, type ChainMoment } from '../longestChain/chainStats'
+import { chainMomentAt, type ChainMoment } from '../longestChain/chainStats.ts'
 
 export interface AttackStep {
   /** The virtual time that the picture shows. */

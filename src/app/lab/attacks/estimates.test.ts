@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { proportionOf, shareOf } from './estimates'
+import { proportionOf, shareOf } from './estimates.ts'
 
 describe('confidence intervals', () => {
   it("are Wilson's for independent trials", () => {

@@ -6,9 +6,9 @@ import { describe, expect, it, vi } from 'vitest'
 import type { ApiResult } from '#shared/apiResult'
 import { giveUpDeficit, type Attack, type AttackBatch } from '#shared/lab/longestChainAttacks'
 import { runAttacks } from '#sim/longestChain/attacks/runAttack'
-import { proportionOf, shareOf, sumOf, type Estimate } from './estimates'
-import { measureDoubleSpend, measureSelfishMining } from './measurements'
-import { exactSuccess, nakamotoSuccess, selfishShare } from './theory'
+import { proportionOf, shareOf, sumOf, type Estimate } from './estimates.ts'
+import { measureDoubleSpend, measureSelfishMining } from './measurements.ts'
+import { exactSuccess, nakamotoSuccess, selfishShare } from './theory.ts'
 
 const Z_999 = 3.29
 const api = { runAttacks: async (batch: AttackBatch) => runAttacks(batch) }

@@ -4,8 +4,8 @@ import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import { ATTACK_LIMITS, giveUpDeficit } from '#shared/lab/longestChainAttacks'
 import type { Attack, Tally } from '#shared/lab/longestChainAttacks'
 import { attackText } from '#app/i18n/lab/attacks'
-import { proportionOf, shareOf, sumOf, type Estimate } from './estimates'
-import { exactSuccess, nakamotoSuccess, selfishShare, selfishThreshold } from './theory'
+import { proportionOf, shareOf, sumOf, type Estimate } from './estimates.ts'
+import { exactSuccess, nakamotoSuccess, selfishShare, selfishThreshold } from './theory.ts'
 
 type AttackApi = Pick<SimApi, 'runAttacks'>
 

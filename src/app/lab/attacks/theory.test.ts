@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { exactSuccess, nakamotoSuccess, selfishShare, selfishThreshold } from './theory'
+import { exactSuccess, nakamotoSuccess, selfishShare, selfishThreshold } from './theory.ts'
 
 function confirmationsForOneInAThousand(success: (q: number, confirmations: number) => number, q: number) {
   let confirmations = 0

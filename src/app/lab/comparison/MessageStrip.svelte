@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { LabAction } from '#shared/lab/lab'
   import { useAvatars } from '#app/session/appContext'
-  import { isSampled } from '../diagram/scene'
-  import { ARRIVED, FINAL_VOTE } from '../moment'
-  import type { Trace } from '../trace'
-  import { lanePeriods } from './faultPeriods'
+  import { isSampled } from '../diagram/scene.ts'
+  import { ARRIVED, FINAL_VOTE } from '../moment.ts'
+  import type { Trace } from '../trace.ts'
+  import { lanePeriods } from './faultPeriods.ts'
 
   /** A miniature space-time diagram of a whole run: one lane per node, and a line per message. */
   let {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { useAvatars } from '#app/session/appContext'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
-  import type { Moment } from '../moment'
+  import type { Moment } from '../moment.ts'
 
   /**
    * A small ring that shows each node's progress at one moment: an arc for its share of the votes,

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { comparisonText as text } from '#app/i18n/lab/comparison'
-  import { forkOf, haltOf, statsOf } from '../runStats'
-  import type { Trace } from '../trace'
+  import { forkOf, haltOf, statsOf } from '../runStats.ts'
+  import type { Trace } from '../trace.ts'
 
   /** A run's figures. A run that halted or forked says so instead of showing averages. */
   let { trace }: { trace: Trace } = $props()

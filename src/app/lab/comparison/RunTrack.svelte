@@ -4,12 +4,12 @@
   import { labText } from '#app/i18n/lab/lab'
   import { useAvatars } from '#app/session/appContext'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
-  import { forkOf } from '../runStats'
-  import type { Trace } from '../trace'
-  import { faultPeriods } from './faultPeriods'
+  import { forkOf } from '../runStats.ts'
+  import type { Trace } from '../trace.ts'
+  import { faultPeriods } from './faultPeriods.ts'
   import MessageStrip from './MessageStrip.svelte'
-  import { FULL_CHIP_PX, layOutRow } from './rowLayout'
-  import type { SharedAxis } from './sharedAxis'
+  import { FULL_CHIP_PX, layOutRow } from './rowLayout.ts'
+  import type { SharedAxis } from './sharedAxis.ts'
 
   /** Draws one run along a time axis: its faults, its final blocks and waits, and its messages. */
   let {

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { comparisonText as text } from '#app/i18n/lab/comparison'
-  import { haltOf } from '../runStats'
-  import type { Trace } from '../trace'
-  import { LATE_MS, waitsOf } from './rowLayout'
-  import { waitColumns } from './waitColumns'
+  import { haltOf } from '../runStats.ts'
+  import type { Trace } from '../trace.ts'
+  import { LATE_MS, waitsOf } from './rowLayout.ts'
+  import { waitColumns } from './waitColumns.ts'
 
   /** Names the runs that wait for a late block, below the time at which they start to wait. */
   let {

@@ -1,8 +1,8 @@
 /** Places a script's faults on a time axis. */
 import type { LabAction } from '#shared/lab/lab'
-import { findMessageIndex } from '../moment'
-import type { Trace } from '../trace'
-import type { Period } from './sharedAxis'
+import { findMessageIndex } from '../moment.ts'
+import type { Trace } from '../trace.ts'
+import type { Period } from './sharedAxis.ts'
 
 export interface FaultPeriod extends Period {
   act: LabAction

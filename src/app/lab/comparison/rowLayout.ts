@@ -1,7 +1,7 @@
 /** Lays out one run's blocks and waits along a row so that none of them overlap. */
-import { awaitedBlock, blocksOf, forkOf, haltOf } from '../runStats'
-import type { Trace } from '../trace'
-import type { Period } from './sharedAxis'
+import { awaitedBlock, blocksOf, forkOf, haltOf } from '../runStats.ts'
+import type { Trace } from '../trace.ts'
+import type { Period } from './sharedAxis.ts'
 
 /** A block is late if it needs longer than this to become final. It is one proposer's time slot. */
 export const LATE_MS = 1200

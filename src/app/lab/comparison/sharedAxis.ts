@@ -2,8 +2,8 @@
  * A time axis for several runs at once. It gives the most space to periods in which any run has
  * messages in flight, less to waits for a late block, and the least to idle periods.
  */
-import { FINAL_VOTE } from '../moment'
-import type { Trace } from '../trace'
+import { FINAL_VOTE } from '../moment.ts'
+import type { Trace } from '../trace.ts'
 
 /** The axis is divided into this many equal periods, which is finer than any screen shows. */
 const BINS = 2400

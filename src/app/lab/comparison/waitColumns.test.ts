@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { waitColumns } from './waitColumns'
+import { waitColumns } from './waitColumns.ts'
 
 it('counts every wait once, in columns that neither overlap nor leave the axis', () => {
   const wait = (from: number, ms: number) => ({ from, to: from + ms })

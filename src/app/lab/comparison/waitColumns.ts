@@ -1,4 +1,4 @@
-import type { Period } from './sharedAxis'
+import type { Period } from './sharedAxis.ts'
 
 export interface WaitColumn {
   left: number

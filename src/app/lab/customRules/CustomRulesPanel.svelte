@@ -6,9 +6,9 @@
   import { labText } from '#app/i18n/lab/lab'
   import EarlierVersions from '#app/ui/EarlierVersions.svelte'
   import CodeEditor from '../../ui/editor/CodeEditor.svelte'
-  import type { Lab } from '../labState.svelte'
-  import { exampleOf, type ExampleName } from './examples'
-  import type { RulesDraft } from './rulesDraft.svelte'
+  import type { Lab } from '../labState.svelte.ts'
+  import { exampleOf, type ExampleName } from './examples.ts'
+  import type { RulesDraft } from './rulesDraft.svelte.ts'
 
   /** An editor for the user's custom rules, shown beside the diagram. It takes the focus if the user asked for it. */
   let {

@@ -6,7 +6,7 @@ import { VerificationCache } from '#core/crypto/verificationCache'
 import { openSandbox } from '#platform/sandbox/quickjs'
 import { MODEL_VRF } from '#sim/engine/modelVrf'
 import { LabRunManager } from '#sim/lab/labRunManager'
-import { exampleOf } from './examples'
+import { exampleOf } from './examples.ts'
 
 const runs = new LabRunManager(
   async () => ({ fastVerify: null, trustOwn: true, vrf: MODEL_VRF, cache: new VerificationCache() }),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { fakeStorage } from '#app/testing/fakeStorage'
-import { RulesDraft } from './rulesDraft.svelte'
+import { RulesDraft } from './rulesDraft.svelte.ts'
 
 const earlierIn = (storage: Storage) => new RulesDraft(storage, '').earlier.map(({ value }) => value)
 

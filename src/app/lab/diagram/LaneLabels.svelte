@@ -1,6 +1,6 @@
 <script lang="ts">
   import Avatar from '#app/ui/avatars/Avatar.svelte'
-  import { CROWDED_NODE_COUNT, type Layout } from './layout'
+  import { CROWDED_NODE_COUNT, type Layout } from './layout.ts'
 
   /**
    * Labels the start of each lane with its node's avatar and name. If time runs downwards, there is

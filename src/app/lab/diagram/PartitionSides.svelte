@@ -2,9 +2,9 @@
   import type { LabScript } from '#shared/lab/lab'
   import { labText } from '#app/i18n/lab/lab'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
-  import { partitionAt } from '../moment'
-  import { votersAt } from '../voters'
-  import { CROWDED_NODE_COUNT, dividerOf, type Layout } from './layout'
+  import { partitionAt } from '../moment.ts'
+  import { votersAt } from '../voters.ts'
+  import { CROWDED_NODE_COUNT, dividerOf, type Layout } from './layout.ts'
 
   /** Shows the voters on each side of a partition, with an empty seat for every missing vote. */
   let { layout, script, at, quorum }: { layout: Layout; script: LabScript; at: number; quorum: number } = $props()

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CROWDED_NODE_COUNT, type Layout } from './layout'
+  import { CROWDED_NODE_COUNT, type Layout } from './layout.ts'
 
   /** What a node says. The bubble stays inside the ring's band, which no panel covers. */
   let { layout, node, text }: { layout: Layout; node: number; text: string } = $props()

@@ -1,5 +1,5 @@
 import type { Attachment } from 'svelte/attachments'
-import { currentPalette, type Palette } from './palette'
+import { currentPalette, type Palette } from './palette.ts'
 
 /**
  * Sizes a canvas for the screen's pixel density, and draws on it whenever the theme or anything

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { HeightTimeline } from '../trace'
-import { centreBlockOf } from './centreBlock'
+import type { HeightTimeline } from '../trace.ts'
+import { centreBlockOf } from './centreBlock.ts'
 
 /** Block 0 has the most votes, but one node finalises block 1 and another then finalises block 2. */
 const timeline: HeightTimeline = {

@@ -1,4 +1,4 @@
-import type { Moment } from '../moment'
+import type { Moment } from '../moment.ts'
 
 export interface CentreBlock {
   block: number

@@ -1,8 +1,8 @@
 /** Paints what each node has counted, as a ring of seats around it. */
-import { countsCommits } from '../moment'
-import { COMPACT_NODE_COUNT, CROWDED_NODE_COUNT } from './layout'
-import { blockColour, type Scene } from './scene'
-import { FULL_TURN } from './shapes'
+import { countsCommits } from '../moment.ts'
+import { COMPACT_NODE_COUNT, CROWDED_NODE_COUNT } from './layout.ts'
+import { blockColour, type Scene } from './scene.ts'
+import { FULL_TURN } from './shapes.ts'
 
 /** The angle that stays free on each side of a seat. */
 const SEAT_GAP = 0.12

@@ -1,11 +1,11 @@
 /** Paints the nodes' lanes: the past on one side of the ring, and the future on the other. */
 import { labText } from '#app/i18n/lab/lab'
-import { BLOCK, FINAL_VOTE, outageAt } from '../moment'
-import type { HeightTimeline } from '../trace'
-import { COMPACT_NODE_COUNT, dividerOf, pointOf, type Point } from './layout'
-import type { Palette } from './palette'
-import { blockColour, isSampled, travelledFraction, type Scene } from './scene'
-import { bead, cross, FULL_TURN, line, tick, zigzag } from './shapes'
+import { BLOCK, FINAL_VOTE, outageAt } from '../moment.ts'
+import type { HeightTimeline } from '../trace.ts'
+import { COMPACT_NODE_COUNT, dividerOf, pointOf, type Point } from './layout.ts'
+import type { Palette } from './palette.ts'
+import { blockColour, isSampled, travelledFraction, type Scene } from './scene.ts'
+import { bead, cross, FULL_TURN, line, tick, zigzag } from './shapes.ts'
 
 /**
  * Message lines end in dots (beads) only while at most this many messages are visible. More dots

@@ -3,12 +3,12 @@
  * events are drawn on one side of the ring, and an outline of future events on the other. The nodes
  * themselves are HTML buttons placed over the canvas.
  */
-import { BLOCK } from '../moment'
-import { paintHalo } from './haloPainter'
-import { paintLanes } from './lanePainter'
-import { COMPACT_NODE_COUNT, CROWDED_NODE_COUNT, dividerOf, pointOf, type Point } from './layout'
-import { blockColour, isSampled, travelledFraction, type Scene } from './scene'
-import { bead, cross, FULL_TURN, interpolate, line, zigzag } from './shapes'
+import { BLOCK } from '../moment.ts'
+import { paintHalo } from './haloPainter.ts'
+import { paintLanes } from './lanePainter.ts'
+import { COMPACT_NODE_COUNT, CROWDED_NODE_COUNT, dividerOf, pointOf, type Point } from './layout.ts'
+import { blockColour, isSampled, travelledFraction, type Scene } from './scene.ts'
+import { bead, cross, FULL_TURN, interpolate, line, zigzag } from './shapes.ts'
 
 /** The length of the tail behind a message in flight, as a fraction of its path. */
 const TAIL_FRACTION = 0.2

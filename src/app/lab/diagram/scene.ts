@@ -1,10 +1,10 @@
 /** What the diagram's painters draw, and the rules that they share. */
 import { FATES, type LabScript } from '#shared/lab/lab'
 import type { Avatar } from '#app/session/avatars/avatars'
-import { ARRIVED, partitionAt, type Moment } from '../moment'
-import type { Trace } from '../trace'
-import { dividerOf, type Layout } from './layout'
-import type { Palette } from './palette'
+import { ARRIVED, partitionAt, type Moment } from '../moment.ts'
+import type { Trace } from '../trace.ts'
+import { dividerOf, type Layout } from './layout.ts'
+import type { Palette } from './palette.ts'
 
 export interface Scene {
   trace: Trace

@@ -1,7 +1,7 @@
 /** The marks that the diagram's lanes and ring are drawn with. */
-import { BLOCK, FINAL_VOTE } from '../moment'
-import type { Point } from './layout'
-import type { Palette } from './palette'
+import { BLOCK, FINAL_VOTE } from '../moment.ts'
+import type { Point } from './layout.ts'
+import type { Palette } from './palette.ts'
 
 export const FULL_TURN = 2 * Math.PI
 

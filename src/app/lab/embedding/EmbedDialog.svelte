@@ -4,7 +4,7 @@
   import CopyButton from '#app/ui/CopyButton.svelte'
   import Dialog from '#app/ui/Dialog.svelte'
   import SegmentedControl from '#app/ui/SegmentedControl.svelte'
-  import { addressProblem, embedSnippet, embedUrl, type FrameSize } from './snippet'
+  import { addressProblem, embedSnippet, embedUrl, type FrameSize } from './snippet.ts'
 
   /** Offers the HTML that embeds a run or a lesson, with a choice of size and theme. */
   let { hash, title, onclose }: { hash: string; title: string; onclose: () => void } = $props()

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { addressProblem, embedSnippet, embedUrl } from './snippet'
+import { addressProblem, embedSnippet, embedUrl } from './snippet.ts'
 
 it.each(['', 'index.html', '?role=light#/lab'])('puts the embedded view beside a page at "%s" below a path', rest => {
   const page = `https://school.example/~class/${rest}`

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { flawText } from '#app/i18n/lab/flawedRules'
   import { labText } from '#app/i18n/lab/lab'
-  import { FLAWS, type Property } from './flaws'
+  import { FLAWS, type Property } from './flaws.ts'
   import '../workspace.css'
 
   /** The flawed rules, grouped by the property that they break. */

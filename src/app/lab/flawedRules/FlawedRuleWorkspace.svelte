@@ -4,9 +4,9 @@
   import { flawText } from '#app/i18n/lab/flawedRules'
   import { labText } from '#app/i18n/lab/lab'
   import { useApp } from '#app/session/appContext'
-  import { FailingSeedSearch } from './failingSeedSearch'
-  import { FLAWS } from './flaws'
-  import { TrialPlayback, runTrial } from './trialPlayback.svelte'
+  import { FailingSeedSearch } from './failingSeedSearch.ts'
+  import { FLAWS } from './flaws.ts'
+  import { TrialPlayback, runTrial } from './trialPlayback.svelte.ts'
   import TrialView from './TrialView.svelte'
   import '../workspace.css'
 

@@ -6,14 +6,14 @@
   import SegmentedControl from '#app/ui/SegmentedControl.svelte'
   import Table from '#app/ui/Table.svelte'
   import RunDiagram from '../diagram/RunDiagram.svelte'
-  import { handlePlaybackKeydown } from '../keyboard'
-  import { type StepBy } from '../playback.svelte'
-  import { startPlaybackLoop } from '../playhead.svelte'
+  import { handlePlaybackKeydown } from '../keyboard.ts'
+  import { type StepBy } from '../playback.svelte.ts'
+  import { startPlaybackLoop } from '../playhead.svelte.ts'
   import PlaybackControls from '../PlaybackControls.svelte'
   import RunComparison from '../RunComparison.svelte'
   import TimeSlider from '../TimeSlider.svelte'
-  import { QUORUM_CHANGING_FLAWS } from './flaws'
-  import { TRIAL_SIDES, type TrialPlayback } from './trialPlayback.svelte'
+  import { QUORUM_CHANGING_FLAWS } from './flaws.ts'
+  import { TRIAL_SIDES, type TrialPlayback } from './trialPlayback.svelte.ts'
 
   /** The runs of a flawed rule and of its sound replacement. `children` goes above the figures. */
   let { playback, children }: { playback: TrialPlayback; children: Snippet } = $props()

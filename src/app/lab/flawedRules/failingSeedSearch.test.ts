@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { FLAWED_RULES } from '#sim/flawedRules/index'
 import { Random } from '#sim/engine/random'
-import { FailingSeedSearch } from './failingSeedSearch'
+import { FailingSeedSearch } from './failingSeedSearch.ts'
 
 const platform = { fastVerify: null, trustOwn: true }
 const MAX_RUNS = 60

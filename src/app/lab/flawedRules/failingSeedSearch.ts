@@ -1,7 +1,7 @@
 /** Tries random seeds to find another run in which a flawed rule fails. */
 import type { SimApi } from '#shared/api'
-import { secureRandomInt } from '../search/faultSearch'
-import type { RandomInt } from '../search/faultSearch'
+import { secureRandomInt } from '../search/faultSearch.ts'
+import type { RandomInt } from '../search/faultSearch.ts'
 
 /** The largest seed to try, which keeps the seed short enough for the URL. */
 const MAX_SEED = 100_000

@@ -6,10 +6,10 @@ import { FLAWED_RULES } from '#sim/flawedRules/index'
 import { formatOutcome } from '#sim/flawedRules/report'
 import { TrialRecorder } from '#sim/lab/trialRecorder'
 import { flawText } from '#app/i18n/lab/flawedRules'
-import { momentAt, outageAt, partitionAt } from '../moment'
-import { Trace } from '../trace'
-import { FLAWS, QUORUM_CHANGING_FLAWS } from './flaws'
-import { narrateTrial, shownTimeline } from './trialNarration'
+import { momentAt, outageAt, partitionAt } from '../moment.ts'
+import { Trace } from '../trace.ts'
+import { FLAWS, QUORUM_CHANGING_FLAWS } from './flaws.ts'
+import { narrateTrial, shownTimeline } from './trialNarration.ts'
 
 /** The invariant that the checkers report, for the rules that violate one. */
 const EXPECTED_VIOLATIONS: Record<string, string> = {

@@ -1,10 +1,10 @@
 /** What each flawed rule breaks, the faults of its trial, and how to find its failure in a run. */
 import type { LabAction } from '#shared/lab/lab'
 import { flawText } from '#app/i18n/lab/flawedRules'
-import { finalBlocks } from '../finalBlocks'
-import { forkOf, haltOf } from '../runStats'
-import { crash, partition } from '../scriptedFaults'
-import type { Milestone, Trace } from '../trace'
+import { finalBlocks } from '../finalBlocks.ts'
+import { forkOf, haltOf } from '../runStats.ts'
+import { crash, partition } from '../scriptedFaults.ts'
+import type { Milestone, Trace } from '../trace.ts'
 
 const { failures: text } = flawText
 

@@ -3,10 +3,10 @@
  * it would be false here. These sentences report only what the trace shows.
  */
 import { flawText } from '#app/i18n/lab/flawedRules'
-import type { Moment } from '../moment'
-import type { Narration } from '../narration'
-import type { HeightTimeline, Trace } from '../trace'
-import type { Failure } from './flaws'
+import type { Moment } from '../moment.ts'
+import type { Narration } from '../narration.ts'
+import type { HeightTimeline, Trace } from '../trace.ts'
+import type { Failure } from './flaws.ts'
 
 const { moments: text } = flawText
 

@@ -1,12 +1,12 @@
 import type { FlawedRuleReport, SimApi } from '#shared/api'
 import type { ApiResult } from '#shared/apiResult'
 import { MIN_PACE_MS } from '#shared/lab/lab'
-import { momentAt, type Moment } from '../moment'
-import type { Narration } from '../narration'
-import { Playback } from '../playback.svelte'
-import { Trace } from '../trace'
-import { FLAWS, type Failure } from './flaws'
-import { narrateTrial, shownTimeline } from './trialNarration'
+import { momentAt, type Moment } from '../moment.ts'
+import type { Narration } from '../narration.ts'
+import { Playback } from '../playback.svelte.ts'
+import { Trace } from '../trace.ts'
+import { FLAWS, type Failure } from './flaws.ts'
+import { narrateTrial, shownTimeline } from './trialNarration.ts'
 
 /** The run under the flawed rule and the run under its sound replacement. */
 export const TRIAL_SIDES = ['written', 'sound'] as const

@@ -2,8 +2,8 @@
   import { t } from '#app/i18n'
   import { levelText } from '#app/i18n/lab/levels'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
-  import type { Lab } from '../labState.svelte'
-  import { receivedProposals } from './inbox'
+  import type { Lab } from '../labState.svelte.ts'
+  import { receivedProposals } from './inbox.ts'
 
   /**
    * Lists the proposals that a node has received in the current round. Comparing the lists of

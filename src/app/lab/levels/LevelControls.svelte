@@ -4,7 +4,7 @@
   import FamilyChoice from '#app/ui/FamilyChoice.svelte'
   import { familyText, rulesName } from '#app/ui/familyText'
   import SegmentedControl from '#app/ui/SegmentedControl.svelte'
-  import type { LevelRun } from './levelRun.svelte'
+  import type { LevelRun } from './levelRun.svelte.ts'
 
   /** The controls with which the user submits a time, a node, other rules or a number of nodes. */
   let { run }: { run: LevelRun } = $props()

@@ -3,13 +3,13 @@
   import { t } from '#app/i18n'
   import { GLOSSARY } from '#app/i18n/learn/glossary'
   import { levelText } from '#app/i18n/lab/levels'
-  import { glossaryHref } from '../../session/navigation/learnLinks'
-  import { lessonEntry, lessonHref } from '../../session/progress/outline'
-  import { isPhone } from '../phoneLayout'
-  import type { Success } from './checks/attempt'
-  import type { LevelRun } from './levelRun.svelte'
-  import { LEVELS, levelHref } from './levels'
-  import { countMoves } from './moves'
+  import { glossaryHref } from '../../session/navigation/learnLinks.ts'
+  import { lessonEntry, lessonHref } from '../../session/progress/outline.ts'
+  import { isPhone } from '../phoneLayout.ts'
+  import type { Success } from './checks/attempt.ts'
+  import type { LevelRun } from './levelRun.svelte.ts'
+  import { LEVELS, levelHref } from './levels.ts'
+  import { countMoves } from './moves.ts'
 
   /**
    * Explains a solved level: what happened in this run and why, whether the prediction was right,

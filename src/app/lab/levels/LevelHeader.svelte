@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { isPhone } from '../phoneLayout'
+  import { isPhone } from '../phoneLayout.ts'
   import { labText } from '#app/i18n/lab/lab'
   import { levelText } from '#app/i18n/lab/levels'
-  import type { Narration } from '../narration'
+  import type { Narration } from '../narration.ts'
   import LevelControls from './LevelControls.svelte'
-  import type { LevelRun } from './levelRun.svelte'
+  import type { LevelRun } from './levelRun.svelte.ts'
 
   /** A level's goal, the controls for answering it, its hint and the reason why an attempt failed. */
   let { run, narration }: { run: LevelRun; narration: Narration | null } = $props()

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte'
   import { levelText } from '#app/i18n/lab/levels'
   import InboxSheet from './InboxSheet.svelte'
-  import type { LevelRun } from './levelRun.svelte'
+  import type { LevelRun } from './levelRun.svelte.ts'
   import PredictionPrompt from './PredictionPrompt.svelte'
   import './levelPanel.css'
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { levelText } from '#app/i18n/lab/levels'
   import { useApp } from '#app/session/appContext'
-  import { isDiagramKey } from '../keyboard'
+  import { isDiagramKey } from '../keyboard.ts'
 
   /**
    * Asks the user to predict the outcome before a level starts. The rest of the run stays hidden

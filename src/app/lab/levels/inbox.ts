@@ -1,7 +1,7 @@
 /** Reads from a trace which proposals have reached a node. */
-import { ARRIVED, BLOCK } from '../moment'
-import type { Trace } from '../trace'
-import { messageIndices } from './checks/attempt'
+import { ARRIVED, BLOCK } from '../moment.ts'
+import type { Trace } from '../trace.ts'
+import { messageIndices } from './checks/attempt.ts'
 
 /** Enough hex digits to tell the blocks of one height apart at a glance. */
 const HASH_DIGITS = 4

@@ -3,9 +3,9 @@ import type { LabAction, LabScript } from '#shared/lab/lab'
 import { formatLabLink, parseLabLink } from '#shared/lab/labLink'
 import { levelText } from '#app/i18n/lab/levels'
 import { verdictText } from '#app/i18n/lab/levelVerdicts'
-import { brokenRule } from './levelRules'
-import { LEVELS } from './levels'
-import { countMoves } from './moves'
+import { brokenRule } from './levelRules.ts'
+import { LEVELS } from './levels.ts'
+import { countMoves } from './moves.ts'
 
 const { rules: text } = verdictText
 const viaLink = (script: LabScript): LabScript => parseLabLink(formatLabLink({ script, at: 0 })!)!.script

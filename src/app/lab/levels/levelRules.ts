@@ -2,8 +2,8 @@
 import { DEFAULT_PACE_MS } from '#shared/lab/lab'
 import type { LabScript } from '#shared/lab/lab'
 import { verdictText } from '#app/i18n/lab/levelVerdicts'
-import type { Level } from './levels'
-import { classifyFaults } from './moves'
+import type { Level } from './levels.ts'
+import { classifyFaults } from './moves.ts'
 
 const { rules: text } = verdictText
 

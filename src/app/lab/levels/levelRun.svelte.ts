@@ -3,13 +3,13 @@ import { untrack } from 'svelte'
 import type { LabScript } from '#shared/lab/lab'
 import { levelText } from '#app/i18n/lab/levels'
 import { loadWork, saveWork } from '#app/session/drafts/tabWork'
-import { endFault, slowdownAt } from '../faults'
-import type { Lab } from '../labState.svelte'
-import type { Trace } from '../trace'
-import type { Answer, Success, Verdict } from './checks/attempt'
-import { loadSolvedLevels, type Level } from './levels'
-import type { verdictOf } from './levelVerdict'
-import { classifyFaults, countMoves } from './moves'
+import { endFault, slowdownAt } from '../faults.ts'
+import type { Lab } from '../labState.svelte.ts'
+import type { Trace } from '../trace.ts'
+import type { Answer, Success, Verdict } from './checks/attempt.ts'
+import { loadSolvedLevels, type Level } from './levels.ts'
+import type { verdictOf } from './levelVerdict.ts'
+import { classifyFaults, countMoves } from './moves.ts'
 
 /** The predictions by level. They outlast the screen, so that a user who returns is not asked again. */
 const guesses = $state(loadWork('predictions'))
@@ -61,7 +61,7 @@ export class LevelRun {
   /** Opens the level's own run and then the linked attempt, if there is one. */
   async open(linked: { script: LabScript; at: number } | null): Promise<void> {
     const [checks] = await Promise.all([
-      import('./levelVerdict').catch(() => null),
+      import('./levelVerdict.ts').catch(() => null),
       this.lab.open(this.level.script, this.level.at)
     ])
     if (checks === null) {

@@ -1,15 +1,15 @@
 /** Decides whether an attempt solves a level. */
 import type { LevelName } from '#app/i18n/lab/levels'
 import { sameRules } from '#app/ui/familyText'
-import { unsolved } from './checks/attempt'
-import type { Attempt, LevelCheck, Verdict } from './checks/attempt'
-import { BREAK_CHECKS } from './checks/break'
-import { DESIGN_CHECKS } from './checks/design'
-import { OBSERVE_CHECKS } from './checks/observe'
-import { REPAIR_CHECKS } from './checks/repair'
-import { brokenRule } from './levelRules'
-import type { Level } from './levels'
-import { countMoves } from './moves'
+import { unsolved } from './checks/attempt.ts'
+import type { Attempt, LevelCheck, Verdict } from './checks/attempt.ts'
+import { BREAK_CHECKS } from './checks/break.ts'
+import { DESIGN_CHECKS } from './checks/design.ts'
+import { OBSERVE_CHECKS } from './checks/observe.ts'
+import { REPAIR_CHECKS } from './checks/repair.ts'
+import { brokenRule } from './levelRules.ts'
+import type { Level } from './levels.ts'
+import { countMoves } from './moves.ts'
 
 const CHECKS: Record<LevelName, LevelCheck> = { ...OBSERVE_CHECKS, ...BREAK_CHECKS, ...REPAIR_CHECKS, ...DESIGN_CHECKS }
 

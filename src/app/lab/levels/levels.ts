@@ -2,10 +2,10 @@
 import type { LabAction, LabMessageId, LabScript } from '#shared/lab/lab'
 import type { TermId } from '#app/i18n/learn/glossary'
 import type { LevelName } from '#app/i18n/lab/levels'
-import { LESSONS, type LessonSlug } from '../../session/progress/outline'
-import { Progress } from '../../session/progress/progress.svelte'
-import { FERN, MOTH, OTTER, QUARTZ, WREN, crash, equivocate, partition, slow } from '../scriptedFaults'
-import type { Answer } from './checks/attempt'
+import { LESSONS, type LessonSlug } from '../../session/progress/outline.ts'
+import { Progress } from '../../session/progress/progress.svelte.ts'
+import { FERN, MOTH, OTTER, QUARTZ, WREN, crash, equivocate, partition, slow } from '../scriptedFaults.ts'
+import type { Answer } from './checks/attempt.ts'
 
 type Chapter = 'look' | 'break' | 'repair' | 'design'
 type FaultKind = LabAction['do']

@@ -1,6 +1,6 @@
 /** Compares the user's faults with a level's own, to find the moves that the user has made. */
 import type { LabAction, LabScript } from '#shared/lab/lab'
-import type { Level } from './levels'
+import type { Level } from './levels.ts'
 
 /** The fields that identify a fault, in a fixed order. Its end time is not among them. */
 const IDENTITY = ['do', 'node', 'left', 'at', 'ms', 'how', 'message', 'kind', 'height', 'from', 'to', 'nth']

@@ -2,8 +2,8 @@
   import { confirmations } from '#shared/lab/longestChain'
   import { chainText } from '#app/i18n/lab/longestChain'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
-  import type { ChainLab } from './chainLab.svelte'
-  import { confirmationHistory } from './chainStats'
+  import type { ChainLab } from './chainLab.svelte.ts'
+  import { confirmationHistory } from './chainStats.ts'
   import Panel from '../Panel.svelte'
 
   /** Shows how many confirmations each node counts for a block, and how that number has changed. */

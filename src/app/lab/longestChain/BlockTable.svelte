@@ -3,7 +3,7 @@
   import { labText } from '#app/i18n/lab/lab'
   import { chainText } from '#app/i18n/lab/longestChain'
   import Table from '#app/ui/Table.svelte'
-  import { displayedStatus, type ChainMoment } from './chainStats'
+  import { displayedStatus, type ChainMoment } from './chainStats.ts'
 
   /** The text alternative to the block tree. It lists every block mined so far, newest first. */
   let { trace, moment }: { trace: ChainTrace; moment: ChainMoment } = $props()

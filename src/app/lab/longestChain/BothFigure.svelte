@@ -1,8 +1,8 @@
 <script lang="ts">
   import { chainText } from '#app/i18n/lab/longestChain'
-  import { partitionAt } from '../moment'
-  import { bftStats, hasQuorum, narrateBoth, type BothRuns } from './bothRuns'
-  import { chainMomentAt, chainStats, partitionsOf } from './chainStats'
+  import { partitionAt } from '../moment.ts'
+  import { bftStats, hasQuorum, narrateBoth, type BothRuns } from './bothRuns.ts'
+  import { chainMomentAt, chainStats, partitionsOf } from './chainStats.ts'
   import ProtocolLane, { type LaneBlock } from './ProtocolLane.svelte'
   import TimeTrack from '../TimeTrack.svelte'
   import './blockLegend.css'

@@ -4,10 +4,10 @@
   import { labText } from '#app/i18n/lab/lab'
   import { chainText } from '#app/i18n/lab/longestChain'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
-  import { faultsForNodeCount } from '../faults'
+  import { faultsForNodeCount } from '../faults.ts'
   import NodeCountField from '../NodeCountField.svelte'
-  import type { ChainLab } from './chainLab.svelte'
-  import { powerShares } from './chainStats'
+  import type { ChainLab } from './chainLab.svelte.ts'
+  import { powerShares } from './chainStats.ts'
 
   /** The settings of a run: its block interval, its size, its seed and each node's hash power. */
   let { lab }: { lab: ChainLab } = $props()

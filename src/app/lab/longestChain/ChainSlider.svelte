@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ChainTrace } from '#shared/lab/longestChain'
   import { useAvatars } from '#app/session/appContext'
-  import { partitionsOf, reorganisations } from './chainStats'
+  import { partitionsOf, reorganisations } from './chainStats.ts'
   import TimeTrack from '../TimeTrack.svelte'
 
   /**

@@ -3,8 +3,8 @@
   import { GENESIS, confirmations, type ChainTrace } from '#shared/lab/longestChain'
   import { chainText } from '#app/i18n/lab/longestChain'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
-  import { chainMomentAt, displayedStatus, powerShares, type ChainMoment } from './chainStats'
-  import { treeRows } from './treeLayout'
+  import { chainMomentAt, displayedStatus, powerShares, type ChainMoment } from './chainStats.ts'
+  import { treeRows } from './treeLayout.ts'
 
   /**
    * The block tree of a run at time `at`. Each node stands on its tip, and the blocks that confirm

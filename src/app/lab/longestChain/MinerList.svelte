@@ -1,9 +1,9 @@
 <script lang="ts">
   import { chainText } from '#app/i18n/lab/longestChain'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
-  import { slowdownAt } from '../faults'
-  import type { ChainLab } from './chainLab.svelte'
-  import { isSilentAt, powerShares } from './chainStats'
+  import { slowdownAt } from '../faults.ts'
+  import type { ChainLab } from './chainLab.svelte.ts'
+  import { isSilentAt, powerShares } from './chainStats.ts'
 
   /** One button per node, with its share of the hash power and its condition. */
   let { lab }: { lab: ChainLab } = $props()

@@ -2,10 +2,10 @@
   import type { LabAction } from '#shared/lab/lab'
   import { labText } from '#app/i18n/lab/lab'
   import { chainText } from '#app/i18n/lab/longestChain'
-  import { applyFaultKey, withFault, messageFaults, slowdownAt } from '../faults'
-  import { partitionAt } from '../moment'
-  import type { ChainLab } from './chainLab.svelte'
-  import { displayedStatus, isSilentAt } from './chainStats'
+  import { applyFaultKey, withFault, messageFaults, slowdownAt } from '../faults.ts'
+  import { partitionAt } from '../moment.ts'
+  import type { ChainLab } from './chainLab.svelte.ts'
+  import { displayedStatus, isSilentAt } from './chainStats.ts'
   import Panel from '../Panel.svelte'
 
   /** Shows what the chosen node is mining on, and offers the faults that apply to it. */

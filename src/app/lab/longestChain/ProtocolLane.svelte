@@ -17,8 +17,8 @@
   import { DEFAULT_PACE_MS } from '#shared/lab/lab'
   import { useAvatars } from '#app/session/appContext'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
-  import { partitionAt } from '../moment'
-  import { partitionsOf } from './chainStats'
+  import { partitionAt } from '../moment.ts'
+  import { partitionsOf } from './chainStats.ts'
 
   /**
    * One protocol's blocks on a time axis. During a partition, each side's blocks and nodes are

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { ancestorAt } from '#shared/lab/longestChain'
   import { chainText } from '#app/i18n/lab/longestChain'
-  import type { ChainLab } from './chainLab.svelte'
-  import { chainStats, reorganisations } from './chainStats'
+  import type { ChainLab } from './chainLab.svelte.ts'
+  import { chainStats, reorganisations } from './chainStats.ts'
   import Panel from '../Panel.svelte'
 
   /** The run's totals up to the current time, and a shortcut to its next reorganisation. */

@@ -5,11 +5,11 @@ import { lastFaultMs } from '#shared/lab/longestChain'
 import type { ChainScript, ChainTrace } from '#shared/lab/longestChain'
 import { withBftRules } from '#shared/lab/longestChainLink'
 import { chainText } from '#app/i18n/lab/longestChain'
-import { finalBlocks, type FinalBlock } from '../finalBlocks'
-import { isActiveAt, outageAt, partitionAt } from '../moment'
-import { simulateUntil } from '../sideBySide'
-import { simulateChain } from './chainRuns'
-import { chainStats, partitionStats, partitionsOf } from './chainStats'
+import { finalBlocks, type FinalBlock } from '../finalBlocks.ts'
+import { isActiveAt, outageAt, partitionAt } from '../moment.ts'
+import { simulateUntil } from '../sideBySide.ts'
+import { simulateChain } from './chainRuns.ts'
+import { chainStats, partitionStats, partitionsOf } from './chainStats.ts'
 
 /** How many block intervals a comparison lasts after its last fault has started or ended. */
 const INTERVALS_AFTER_FAULTS = 6

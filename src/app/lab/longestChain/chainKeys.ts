@@ -1,9 +1,9 @@
 /** The keyboard shortcuts of the longest-chain workspace. They match those of the BFT workspace. */
 import { affectsLongestChain } from '#shared/lab/longestChain'
-import { applyFaultKey } from '../faults'
-import { shortcutOf, timeKeys } from '../keyboard'
-import type { StepBy } from '../playback.svelte'
-import type { ChainLab } from './chainLab.svelte'
+import { applyFaultKey } from '../faults.ts'
+import { shortcutOf, timeKeys } from '../keyboard.ts'
+import type { StepBy } from '../playback.svelte.ts'
+import type { ChainLab } from './chainLab.svelte.ts'
 
 /** @returns whether the key was handled */
 export function handleChainKey(lab: ChainLab, key: string, stepBy: StepBy): boolean {

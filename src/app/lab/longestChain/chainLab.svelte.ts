@@ -8,12 +8,12 @@ import { scriptWithCastNames } from '#shared/lab/labLink'
 import { MAX_CHAIN_INTERVALS, chainHorizonMs } from '#shared/lab/longestChain'
 import type { ChainTrace } from '#shared/lab/longestChain'
 import type { SharedScript } from '#shared/lab/longestChainLink'
-import type { StepBy } from '../playback.svelte'
-import { Playhead } from '../playhead.svelte'
-import { TimeScale } from '../timeScale'
-import { bothHorizonMs, simulateBoth, type BothRuns } from './bothRuns'
-import { simulateChain } from './chainRuns'
-import { chainMomentAt, stepTimes } from './chainStats'
+import type { StepBy } from '../playback.svelte.ts'
+import { Playhead } from '../playhead.svelte.ts'
+import { TimeScale } from '../timeScale.ts'
+import { bothHorizonMs, simulateBoth, type BothRuns } from './bothRuns.ts'
+import { simulateChain } from './chainRuns.ts'
+import { chainMomentAt, stepTimes } from './chainStats.ts'
 
 /**
  * The playback speed, in units of the compressed time scale per real second. Playback slows down

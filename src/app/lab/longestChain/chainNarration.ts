@@ -2,9 +2,9 @@
 import { GENESIS, confirmations } from '#shared/lab/longestChain'
 import type { ChainTrace } from '#shared/lab/longestChain'
 import { chainText } from '#app/i18n/lab/longestChain'
-import { partitionAt } from '../moment'
-import { partitionStats, reorganisations } from './chainStats'
-import type { ChainMoment } from './chainStats'
+import { partitionAt } from '../moment.ts'
+import { partitionStats, reorganisations } from './chainStats.ts'
+import type { ChainMoment } from './chainStats.ts'
 
 interface Narration {
   headline: string

@@ -2,7 +2,7 @@
 import type { LabAction, LabMessageId } from '#shared/lab/lab'
 import { GENESIS, commonAncestor, confirmations, faultTimes } from '#shared/lab/longestChain'
 import type { ChainBlock, ChainScript, ChainTrace } from '#shared/lab/longestChain'
-import { outageAt } from '../moment'
+import { outageAt } from '../moment.ts'
 
 type Partition = Extract<LabAction, { do: 'split' }>
 

@@ -7,9 +7,9 @@ import { systemClock } from '#platform/systemClock'
 import { describeChainLink } from '#sim/longestChain/describeChainLink'
 import { traceLongestChain } from '#sim/longestChain/traceLongestChain'
 import { SimService } from '#sim/service/simService'
-import { bothOutcome, hasQuorum, narrateBoth, simulateBoth } from './bothRuns'
-import { narrateChain } from './chainNarration'
-import { chainHref } from './chainRuns'
+import { bothOutcome, hasQuorum, narrateBoth, simulateBoth } from './bothRuns.ts'
+import { narrateChain } from './chainNarration.ts'
+import { chainHref } from './chainRuns.ts'
 import {
   chainMomentAt,
   chainStats,
@@ -19,9 +19,9 @@ import {
   partitionsOf,
   reorganisations,
   stepTimes
-} from './chainStats'
-import { EXAMPLE_FORK_MS, EXAMPLE_SCRIPT, examplePartition } from './exampleRuns'
-import { treeRows } from './treeLayout'
+} from './chainStats.ts'
+import { EXAMPLE_FORK_MS, EXAMPLE_SCRIPT, examplePartition } from './exampleRuns.ts'
+import { treeRows } from './treeLayout.ts'
 
 const PARTITIONED = examplePartition(EXAMPLE_SCRIPT).script
 

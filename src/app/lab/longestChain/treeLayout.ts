@@ -1,7 +1,7 @@
 /** Arranges a block tree in rows. A block's column is its height. */
 import { GENESIS } from '#shared/lab/longestChain'
 import type { ChainBlock } from '#shared/lab/longestChain'
-import type { BlockStatus } from './chainStats'
+import type { BlockStatus } from './chainStats.ts'
 
 /**
  * Which child continues its parent's row. Competing branches rank equally, so that they keep their

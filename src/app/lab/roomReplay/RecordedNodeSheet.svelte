@@ -4,8 +4,8 @@
   import { labText } from '#app/i18n/lab/lab'
   import { clockTime } from '#app/i18n/format'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
-  import { outageAt } from '../moment'
-  import type { RoomPlayback } from './roomPlayback.svelte'
+  import { outageAt } from '../moment.ts'
+  import type { RoomPlayback } from './roomPlayback.svelte.ts'
 
   /**
    * Lists the messages that this tab received from one node for the current height. `crashHref`

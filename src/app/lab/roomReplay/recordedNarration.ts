@@ -1,9 +1,9 @@
 /** Describes a moment of the real room, using only what this tab's node knew at that time. */
 import { labText } from '#app/i18n/lab/lab'
-import { describeDelivery } from '../eventNarration'
-import type { Moment } from '../moment'
-import { sentences as note, type Narration } from '../narration'
-import type { RecordedRoom } from './recordedRoom'
+import { describeDelivery } from '../eventNarration.ts'
+import type { Moment } from '../moment.ts'
+import { sentences as note, type Narration } from '../narration.ts'
+import type { RecordedRoom } from './recordedRoom.ts'
 
 const { recorded: text } = labText
 

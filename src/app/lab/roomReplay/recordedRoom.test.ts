@@ -6,8 +6,8 @@ import type { AgentView } from '#shared/views/agents'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { LabRunManager } from '#sim/lab/labRunManager'
 import { MODEL_VRF } from '#sim/engine/modelVrf'
-import { recordedMomentAt, buildRecordedRoom, membersOf, simulationLinkOf } from './recordedRoom'
-import { narrateRecordedMoment } from './recordedNarration'
+import { recordedMomentAt, buildRecordedRoom, membersOf, simulationLinkOf } from './recordedRoom.ts'
+import { narrateRecordedMoment } from './recordedNarration.ts'
 
 const NAMES = ['Ash', 'Moth', 'Fern', 'Wren', 'Newcomer']
 const FROM = 1_700_000_000_000

@@ -14,10 +14,10 @@ import { faceFinder } from '#shared/social/faces'
 import type { Hex } from '#shared/hex'
 import type { AgentView } from '#shared/views/agents'
 import type { FamilyRules } from '#shared/views/room'
-import { momentAt } from '../moment'
-import type { Moment } from '../moment'
-import { Trace } from '../trace'
-import type { HeightTimeline } from '../trace'
+import { momentAt } from '../moment.ts'
+import type { Moment } from '../moment.ts'
+import { Trace } from '../trace.ts'
+import type { HeightTimeline } from '../trace.ts'
 
 /**
  * The length that a typical block takes up on the diagram's time axis, from its arrival to its

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { scriptWithCastNames } from '#shared/lab/labLink'
   import { labText } from '#app/i18n/lab/lab'
-  import type { BackgroundSearch } from './backgroundSearch.svelte'
-  import type { Lab } from '../labState.svelte'
+  import type { BackgroundSearch } from './backgroundSearch.svelte.ts'
+  import type { Lab } from '../labState.svelte.ts'
 
   /**
    * Controls the background search for a run that forks or stalls. If `isOpen` is true, the user

@@ -6,8 +6,8 @@ import type { SimApi } from '#shared/api'
 import type { Connection } from '#shared/workers/client'
 import { messageOf } from '#shared/text/errorMessage'
 import type { LabScript } from '#shared/lab/lab'
-import { secureRandomInt, FaultSearch } from './faultSearch'
-import type { RandomInt, SearchResult } from './faultSearch'
+import { secureRandomInt, FaultSearch } from './faultSearch.ts'
+import type { RandomInt, SearchResult } from './faultSearch.ts'
 
 export class BackgroundSearch {
   /** The number of runs tried since the search started. */

@@ -6,8 +6,8 @@ import { VerificationCache } from '#core/crypto/verificationCache'
 import { LabRunManager } from '#sim/lab/labRunManager'
 import { MODEL_VRF } from '#sim/engine/modelVrf'
 import { Random } from '#sim/engine/random'
-import { BackgroundSearch } from './backgroundSearch.svelte'
-import { FaultSearch } from './faultSearch'
+import { BackgroundSearch } from './backgroundSearch.svelte.ts'
+import { FaultSearch } from './faultSearch.ts'
 
 const runs = new LabRunManager(async () => ({
   fastVerify: null,

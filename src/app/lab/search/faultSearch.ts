@@ -4,8 +4,8 @@
  */
 import type { SimApi } from '#shared/api'
 import type { LabAction, LabScript } from '#shared/lab/lab'
-import { simulateUntil } from '../sideBySide'
-import type { Trace } from '../trace'
+import { simulateUntil } from '../sideBySide.ts'
+import type { Trace } from '../trace.ts'
 
 /** All injected faults except Byzantine behaviour end by this time. */
 const FAULTS_END_MS = 10_000

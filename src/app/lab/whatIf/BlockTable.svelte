@@ -1,8 +1,8 @@
 <script lang="ts">
   import { whatIfText } from '#app/i18n/lab/whatIf'
   import Table from '#app/ui/Table.svelte'
-  import { SIDES } from './divergence'
-  import type { Effect } from './effect'
+  import { SIDES } from './divergence.ts'
+  import type { Effect } from './effect.ts'
 
   /** Lists every block's proposer and time of finality in both runs. */
   let { effect }: { effect: Effect } = $props()

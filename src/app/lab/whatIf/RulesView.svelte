@@ -4,14 +4,14 @@
   import { useApp } from '#app/session/appContext'
   import { familyName, familyText, modeName } from '#app/ui/familyText'
   import SegmentedControl from '#app/ui/SegmentedControl.svelte'
-  import { handlePlaybackKeydown } from '../keyboard'
-  import type { Lab } from '../labState.svelte'
-  import { isPhone } from '../phoneLayout'
-  import type { StepBy } from '../playback.svelte'
+  import { handlePlaybackKeydown } from '../keyboard.ts'
+  import type { Lab } from '../labState.svelte.ts'
+  import { isPhone } from '../phoneLayout.ts'
+  import type { StepBy } from '../playback.svelte.ts'
   import PlaybackControls from '../PlaybackControls.svelte'
   import RunComparison from '../RunComparison.svelte'
-  import { disableCustomRules, rulesOfEveryFamily, simulateWithRules, type ComparedRun } from '../sideBySide'
-  import { rulesHeadline } from './rulesHeadline'
+  import { disableCustomRules, rulesOfEveryFamily, simulateWithRules, type ComparedRun } from '../sideBySide.ts'
+  import { rulesHeadline } from './rulesHeadline.ts'
 
   /** The current run under every consensus family, or under every mode of its own family. */
   let { lab, onclose }: { lab: Lab; onclose: () => void } = $props()

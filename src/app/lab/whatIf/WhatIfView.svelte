@@ -2,16 +2,16 @@
   import { untrack } from 'svelte'
   import { whatIfText as text } from '#app/i18n/lab/whatIf'
   import { useApp } from '#app/session/appContext'
-  import { handlePlaybackKeydown, isDiagramKey } from '../keyboard'
-  import type { Lab } from '../labState.svelte'
-  import { Playback, type StepBy } from '../playback.svelte'
-  import { startPlaybackLoop } from '../playhead.svelte'
+  import { handlePlaybackKeydown, isDiagramKey } from '../keyboard.ts'
+  import type { Lab } from '../labState.svelte.ts'
+  import { Playback, type StepBy } from '../playback.svelte.ts'
+  import { startPlaybackLoop } from '../playhead.svelte.ts'
   import PlaybackControls from '../PlaybackControls.svelte'
   import RunComparison from '../RunComparison.svelte'
   import BlockTable from './BlockTable.svelte'
-  import { SIDES } from './divergence'
-  import { clearestTime, describeFocus } from './effect'
-  import { trackLastChange } from './lastChange.svelte'
+  import { SIDES } from './divergence.ts'
+  import { clearestTime, describeFocus } from './effect.ts'
+  import { trackLastChange } from './lastChange.svelte.ts'
 
   /** The run without and with the user's last change, which the user can then undo or keep. */
   let { lab, onclose }: { lab: Lab; onclose: () => void } = $props()

@@ -1,8 +1,8 @@
 /** Matches the messages of two runs with the same seed, and finds their first difference. */
 import { FATES } from '#shared/lab/lab'
 import type { LabScript } from '#shared/lab/lab'
-import { ARRIVED, FINAL_VOTE, outageAt } from '../moment'
-import type { Trace } from '../trace'
+import { ARRIVED, FINAL_VOTE, outageAt } from '../moment.ts'
+import type { Trace } from '../trace.ts'
 
 export interface Run {
   script: LabScript

@@ -2,12 +2,12 @@
 import { LAB_MESSAGE_KINDS } from '#shared/lab/lab'
 import type { LabAction } from '#shared/lab/lab'
 import { whatIfText as text } from '#app/i18n/lab/whatIf'
-import { outageAt } from '../moment'
-import { compareHeight, compareHeights, differenceOf, outcomeOf } from '../runDifference'
-import type { HeightComparison } from '../runDifference'
-import { forkOf, haltOf } from '../runStats'
-import { divergenceOf, SIDES } from './divergence'
-import type { Divergence, FirstDifference, Run, Runs, Side } from './divergence'
+import { outageAt } from '../moment.ts'
+import { compareHeight, compareHeights, differenceOf, outcomeOf } from '../runDifference.ts'
+import type { HeightComparison } from '../runDifference.ts'
+import { forkOf, haltOf } from '../runStats.ts'
+import { divergenceOf, SIDES } from './divergence.ts'
+import type { Divergence, FirstDifference, Run, Runs, Side } from './divergence.ts'
 
 type Result = keyof typeof text.results
 

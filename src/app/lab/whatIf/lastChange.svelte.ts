@@ -2,11 +2,11 @@ import { untrack } from 'svelte'
 import { digestHorizonMs, PIECE_MS } from '#shared/lab/lab'
 import { messageOf } from '#shared/text/errorMessage'
 import { scriptWithCastNames } from '#shared/lab/labLink'
-import type { Lab } from '../labState.svelte'
-import { recoveryHorizonMs } from '../recovery'
-import { simulateUntil } from '../sideBySide'
-import { effectOf } from './effect'
-import type { Effect } from './effect'
+import type { Lab } from '../labState.svelte.ts'
+import { recoveryHorizonMs } from '../recovery.ts'
+import { simulateUntil } from '../sideBySide.ts'
+import { effectOf } from './effect.ts'
+import type { Effect } from './effect.ts'
 
 /**
  * Tracks the effect of the user's last change. Call it while a component initialises.

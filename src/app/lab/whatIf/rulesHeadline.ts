@@ -1,6 +1,6 @@
 import { comparisonText } from '#app/i18n/lab/comparison'
-import { forkOf, haltOf, statsOf } from '../runStats'
-import type { Trace } from '../trace'
+import { forkOf, haltOf, statsOf } from '../runStats.ts'
+import type { Trace } from '../trace.ts'
 
 const { rules: text, seconds } = comparisonText
 

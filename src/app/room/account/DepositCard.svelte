@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { accountText } from '../../i18n/chain/account'
-  import { useApp } from '../../session/appContext'
-  import { formatAmount } from '../../i18n/formatAmount'
+  import { accountText } from '../../i18n/chain/account.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { formatAmount } from '../../i18n/formatAmount.ts'
   import AmountForm from '../transactions/AmountForm.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
 

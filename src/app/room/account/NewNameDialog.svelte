@@ -1,15 +1,15 @@
 <script lang="ts">
   import type { Status } from '#shared/views/status'
-  import { t } from '../../i18n'
-  import { accountText } from '../../i18n/chain/account'
-  import { nodeText } from '../../i18n/node/node'
-  import { eraseAgent } from '../../session/node/replaceNode'
-  import { useApp } from '../../session/appContext'
+  import { t } from '../../i18n/index.ts'
+  import { accountText } from '../../i18n/chain/account.ts'
+  import { nodeText } from '../../i18n/node/node.ts'
+  import { eraseAgent } from '../../session/node/replaceNode.ts'
+  import { useApp } from '../../session/appContext.ts'
   import Dialog from '../../ui/Dialog.svelte'
   import NameInput from '../../ui/NameInput.svelte'
-  import { nameProblem, onChainNote } from '../../ui/nameFeedback'
-  import { saveKey } from '../node/saveKey'
-  import { chosenName, classPresenceIn, joinUnderChosenName } from '../joining/chosenName.svelte'
+  import { nameProblem, onChainNote } from '../../ui/nameFeedback.ts'
+  import { saveKey } from '../node/saveKey.ts'
+  import { chosenName, classPresenceIn, joinUnderChosenName } from '../joining/chosenName.svelte.ts'
 
   /** Explains why a registered name is fixed, and replaces the key in order to join under another. */
   let { status, onclose }: { status: Status; onclose: () => void } = $props()

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { accountText } from '../../i18n/chain/account'
-  import { useApp } from '../../session/appContext'
-  import { blockHref } from '../../session/navigation/routes'
-  import { dateAndTime } from '../../i18n/format'
+  import { accountText } from '../../i18n/chain/account.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { blockHref } from '../../session/navigation/routes.ts'
+  import { dateAndTime } from '../../i18n/format.ts'
 
   /** Lists the latest payments to the user, newest first. */
   const { session } = useApp()

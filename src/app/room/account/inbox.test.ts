@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { fakeStorage } from '../../testing/fakeStorage'
-import { MAX_PAYMENT_REQUESTS } from './findPayments'
-import { Inbox, MAX_RECEIPTS } from './inbox'
-import { receiptLine } from './receiptLine'
+import { fakeStorage } from '../../testing/fakeStorage.ts'
+import { MAX_PAYMENT_REQUESTS } from './findPayments.ts'
+import { Inbox, MAX_RECEIPTS } from './inbox.ts'
+import { receiptLine } from './receiptLine.ts'
 
 const GRANT = 100_000
 

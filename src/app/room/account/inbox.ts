@@ -6,10 +6,10 @@
 import type { ApiResult } from '#shared/apiResult'
 import type { FinalBalance, OwnFunds, OwnTransaction, Payment, PaymentPage } from '#shared/chain/lookups'
 import type { Hex } from '#shared/hex'
-import { findPayments } from './findPayments'
-import type { Gain } from './findPayments'
-import type { Receipt } from '../../session/receipt'
-import { loadInbox, saveInbox } from './storedInbox'
+import { findPayments } from './findPayments.ts'
+import type { Gain } from './findPayments.ts'
+import type { Receipt } from '../../session/receipt.ts'
+import { loadInbox, saveInbox } from './storedInbox.ts'
 
 /** The most received payments that a page lists. Older ones are in the blocks. */
 export const MAX_RECEIPTS = 30

@@ -1,8 +1,8 @@
 /** Says who has sent how much, or as much of that as the node knows. */
-import { receiptText as text } from '../../i18n/chain/receipts'
-import type { NodeState } from '../../session/nodeState.svelte'
-import { formatBalance } from '../../i18n/formatAmount'
-import type { Receipt } from '../../session/receipt'
+import { receiptText as text } from '../../i18n/chain/receipts.ts'
+import type { NodeState } from '../../session/nodeState.svelte.ts'
+import { formatBalance } from '../../i18n/formatAmount.ts'
+import type { Receipt } from '../../session/receipt.ts'
 
 export function receiptLine({ amount, height, payer }: Receipt, node: Pick<NodeState, 'namesakeTagOf'>): string {
   const units = text.units(formatBalance(amount))

@@ -2,8 +2,8 @@
 import { array, boolean, nullable, number, object, optional, pipe, regex, string } from 'valibot'
 import type { FinalBalance } from '#shared/chain/lookups'
 import { parse } from '#shared/parse'
-import { loadJson, saveJson } from '../../session/browserStorage'
-import type { Receipt } from '../../session/receipt'
+import { loadJson, saveJson } from '../../session/browserStorage.ts'
+import type { Receipt } from '../../session/receipt.ts'
 
 const STORAGE_KEY = 'quorumble.receipts'
 /** The most accounts whose receipts a browser stores. Each tab has its own account in each room. */

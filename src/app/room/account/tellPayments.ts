@@ -1,14 +1,14 @@
 /** Connects the inbox to the tab's node, and announces each new payment once. */
 import type { Hex } from '#shared/hex'
-import { receiptText } from '../../i18n/chain/receipts'
-import { browserStorage } from '../../session/browserStorage'
-import type { NodeState } from '../../session/nodeState.svelte'
-import type { Session } from '../../session/session.svelte'
-import type { Announcer } from '../../session/announcer.svelte'
-import { appView } from '../../session/appView.svelte'
-import { Inbox, MAX_RECEIPTS } from './inbox'
-import type { InboxNode } from './inbox'
-import { receiptLine } from './receiptLine'
+import { receiptText } from '../../i18n/chain/receipts.ts'
+import { browserStorage } from '../../session/browserStorage.ts'
+import type { NodeState } from '../../session/nodeState.svelte.ts'
+import type { Session } from '../../session/session.svelte.ts'
+import type { Announcer } from '../../session/announcer.svelte.ts'
+import { appView } from '../../session/appView.svelte.ts'
+import { Inbox, MAX_RECEIPTS } from './inbox.ts'
+import type { InboxNode } from './inbox.ts'
+import { receiptLine } from './receiptLine.ts'
 
 let inbox: Inbox | null = null
 let isChecking = false

@@ -1,10 +1,10 @@
 /** Looks for payments to the user after each final block. The code for that loads once the user is registered. */
 import { untrack } from 'svelte'
-import { wasServedToClass } from '../../session/declaredServer'
-import type { Session } from '../../session/session.svelte'
-import type { Announcer } from '../../session/announcer.svelte'
-import { recipientOf } from '../transactions/outcomeNotices'
-import type { tellPayments } from './tellPayments'
+import { wasServedToClass } from '../../session/declaredServer.ts'
+import type { Session } from '../../session/session.svelte.ts'
+import type { Announcer } from '../../session/announcer.svelte.ts'
+import { recipientOf } from '../transactions/outcomeNotices.ts'
+import type { tellPayments } from './tellPayments.ts'
 
 /** Keeps the node's `receipts` up to date. Call it while a component initialises. */
 export function watchPayments(session: Session, announcer: Announcer): void {
@@ -25,7 +25,7 @@ export function watchPayments(session: Session, announcer: Announcer): void {
 
   $effect(() => {
     // After a failure, this effect runs again once the server responds.
-    if (isNeeded) import('./tellPayments').then(loaded => (tell = loaded.tellPayments)).catch(() => undefined)
+    if (isNeeded) import('./tellPayments.ts').then(loaded => (tell = loaded.tellPayments)).catch(() => undefined)
   })
   $effect(() => {
     const loaded = tell

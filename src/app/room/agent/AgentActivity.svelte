@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { agentText } from '../../i18n/agent/agent'
-  import { useApp } from '../../session/appContext'
+  import { agentText } from '../../i18n/agent/agent.ts'
+  import { useApp } from '../../session/appContext.ts'
   import MemeImage from '../memes/MemeImage.svelte'
-  import { waitForOwnBlock } from '../joining/committeeTurn'
+  import { waitForOwnBlock } from '../joining/committeeTurn.ts'
   import AgentComparison from './AgentComparison.svelte'
   import AgentMemes from './AgentMemes.svelte'
   import AgentOffers from './AgentOffers.svelte'

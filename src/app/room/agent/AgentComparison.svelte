@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { agentText } from '../../i18n/agent/agent'
-  import { backingText } from '../../i18n/social/backing'
-  import { useApp } from '../../session/appContext'
-  import { hasBacking } from '../backing/hasBacking'
+  import { agentText } from '../../i18n/agent/agent.ts'
+  import { backingText } from '../../i18n/social/backing.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { hasBacking } from '../backing/hasBacking.ts'
   import CompanyChaosButton from '../live/CompanyChaosButton.svelte'
-  import { hasOpinions } from '../live/turnSummary'
-  import { agentResults } from './agentResults.svelte'
-  import { compareTally } from './winTally'
+  import { hasOpinions } from '../live/turnSummary.ts'
+  import { agentResults } from './agentResults.svelte.ts'
+  import { compareTally } from './winTally.ts'
 
   /** Says whether an agent can matter here. In a chaos room, it compares the running one with the previous one. */
   const { session } = useApp()

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import type { MemeView } from '#shared/social/memes'
-  import { agentText } from '../../i18n/agent/agent'
-  import { useApp } from '../../session/appContext'
-  import { memeHref } from '../../session/navigation/routes'
-  import { classModeration } from '../memes/classModeration.svelte'
+  import { agentText } from '../../i18n/agent/agent.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { memeHref } from '../../session/navigation/routes.ts'
+  import { classModeration } from '../memes/classModeration.svelte.ts'
   import MemeImage from '../memes/MemeImage.svelte'
 
   /** Shows the newest memes that the agent has published, with the reactions to them. */

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { AllianceView } from '#shared/social/alliances'
-  import { agentText } from '../../i18n/agent/agent'
-  import { useApp } from '../../session/appContext'
+  import { agentText } from '../../i18n/agent/agent.ts'
+  import { useApp } from '../../session/appContext.ts'
   import AgentLabel from '../../ui/AgentLabel.svelte'
-  import { makerOf } from '../transactions/makerOf'
+  import { makerOf } from '../transactions/makerOf.ts'
 
   /** Lists the newest alliance offers that were made or received, with who asked and the answer. */
   const { session } = useApp()

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { SCRIPT_MEMORY_BYTES } from '#agent/script/view'
   import type { DryRunRow } from '#shared/views/agents'
-  import { agentText } from '../../i18n/agent/agent'
-  import { percent } from '../../i18n/format'
-  import { blockHref } from '../../session/navigation/routes'
+  import { agentText } from '../../i18n/agent/agent.ts'
+  import { percent } from '../../i18n/format.ts'
+  import { blockHref } from '../../session/navigation/routes.ts'
   import './stackedTable.css'
 
   /** Shows what the agent's script would have decided at past heights. */

@@ -6,7 +6,7 @@
 </script>
 
 <script lang="ts">
-  import { agentText } from '../../i18n/agent/agent'
+  import { agentText } from '../../i18n/agent/agent.ts'
 
   /** Lists the ready-made programs. The one that runs is highlighted, and each other has a Run button. */
   let {

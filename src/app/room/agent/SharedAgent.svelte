@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { AgentProgram } from '#agent/config/config'
   import { parseConfig } from '#agent/config/toml'
-  import { agentText } from '../../i18n/agent/agent'
-  import { unpackAgent } from './agentLink'
+  import { agentText } from '../../i18n/agent/agent.ts'
+  import { unpackAgent } from './agentLink.ts'
   import CodeEditor from '../../ui/editor/CodeEditor.svelte'
 
   /**

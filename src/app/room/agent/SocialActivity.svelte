@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { agentText } from '../../i18n/agent/agent'
-  import { useApp } from '../../session/appContext'
-  import { blockHref } from '../../session/navigation/routes'
+  import { agentText } from '../../i18n/agent/agent.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { blockHref } from '../../session/navigation/routes.ts'
   import Field from '../../ui/Field.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
-  import { hasOpinions } from '../live/turnSummary'
+  import { hasOpinions } from '../live/turnSummary.ts'
 
   /** Shows the agent's social activity (memes, alliances and influence) and how effective it is. */
   const { session } = useApp()

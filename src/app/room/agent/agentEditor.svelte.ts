@@ -8,9 +8,9 @@ import type { ProducerConfig } from '#agent/config/config'
 import type { ConfigKey } from '#agent/config/schema'
 import { changeValue, parseConfig } from '#agent/config/toml'
 import type { Problem } from '#agent/config/toml'
-import type { RememberedProgram } from '../../session/node/agentPrograms'
-import type { Version } from '../../session/drafts/draftHistory.svelte'
-import { SavedDraft } from '../../session/drafts/savedDraft.svelte'
+import type { RememberedProgram } from '../../session/node/agentPrograms.ts'
+import type { Version } from '../../session/drafts/draftHistory.svelte.ts'
+import { SavedDraft } from '../../session/drafts/savedDraft.svelte.ts'
 
 const STORAGE_KEY = 'quorumble.agentDraft'
 /** Maximum depth of the undo stack. */

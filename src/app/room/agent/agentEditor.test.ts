@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { CONFIG_KEYS, configKeyPath } from '#agent/config/schema'
-import { fakeStorage } from '../../testing/fakeStorage'
-import { AgentEditor } from './agentEditor.svelte'
+import { fakeStorage } from '../../testing/fakeStorage.ts'
+import { AgentEditor } from './agentEditor.svelte.ts'
 
 const keyOf = (path: string) => CONFIG_KEYS.find(key => configKeyPath(key) === path)!
 const TEXT = '# mine\nmax_transactions = 9 # few\n'

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { parseRoute } from '../../session/navigation/routes'
-import { packAgent, unpackAgent, MAX_UNPACKED_CHARS } from './agentLink'
+import { parseRoute } from '../../session/navigation/routes.ts'
+import { packAgent, unpackAgent, MAX_UNPACKED_CHARS } from './agentLink.ts'
 
 const deflate = async (text: string): Promise<string> => {
   const packed = await new Response(

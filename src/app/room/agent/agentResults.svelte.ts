@@ -1,9 +1,9 @@
 /** Counts the final blocks that the running agent and the one before it have won in this room, since the page loaded. */
 import { untrack } from 'svelte'
 import type { AgentProgram } from '#agent/config/config'
-import type { Session } from '../../session/session.svelte'
-import { countMembers } from '../live/companyStep'
-import { NO_BLOCKS, withBlock, type Tally } from './winTally'
+import type { Session } from '../../session/session.svelte.ts'
+import { countMembers } from '../live/companyStep.ts'
+import { NO_BLOCKS, withBlock, type Tally } from './winTally.ts'
 
 type Result = Tally & { program: AgentProgram }
 

@@ -1,7 +1,7 @@
 /** Loads the presets and the example scripts from the page's host. */
 import type { AgentProgram } from '#agent/config/config'
 import type { PresetName } from '#agent/config/presets'
-import { t } from '../../i18n'
+import { t } from '../../i18n/index.ts'
 
 /** @throws if the file cannot be fetched */
 export async function fetchAgentFile(file: string): Promise<string> {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { compareTally, NO_BLOCKS, withBlock } from './winTally'
+import { compareTally, NO_BLOCKS, withBlock } from './winTally.ts'
 
 const tally = (won: number, blocks: number, proposers: number, from = NO_BLOCKS) =>
   Array.from({ length: blocks }, (_, i) => i < won).reduce((sum, isWon) => withBlock(sum, isWon, proposers), from)

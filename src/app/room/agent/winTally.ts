@@ -1,5 +1,5 @@
 /** Compares the blocks that agents won with their fair share, and tells a difference from luck. */
-import type { Verdict } from '../../i18n/agent/agent'
+import type { Verdict } from '../../i18n/agent/agent.ts'
 
 export interface Tally {
   blocks: number

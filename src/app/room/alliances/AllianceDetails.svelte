@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { AllianceView } from '#shared/social/alliances'
-  import { allianceText } from '../../i18n/social/alliances'
-  import { useApp } from '../../session/appContext'
-  import { allianceTicketLines } from '../backing/allianceTickets'
-  import { hasOpinions } from '../live/turnSummary'
+  import { allianceText } from '../../i18n/social/alliances.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { allianceTicketLines } from '../backing/allianceTickets.ts'
+  import { hasOpinions } from '../live/turnSummary.ts'
   import ProofLink from '../proofs/ProofLink.svelte'
-  import { effectLines, recordLines, termsSentence } from './allianceSentences'
-  import { hasMiningPools } from './offers'
+  import { effectLines, recordLines, termsSentence } from './allianceSentences.ts'
+  import { hasMiningPools } from './offers.ts'
 
   /** Gives an alliance's terms and, for one of the user's, what it has done and what its end did. */
   let { alliance }: { alliance: AllianceView } = $props()

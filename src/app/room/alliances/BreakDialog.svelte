@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { AllianceView } from '#shared/social/alliances'
-  import { allianceText } from '../../i18n/social/alliances'
-  import { backingText } from '../../i18n/social/backing'
-  import { useApp } from '../../session/appContext'
-  import { hasBacking } from '../backing/hasBacking'
+  import { allianceText } from '../../i18n/social/alliances.ts'
+  import { backingText } from '../../i18n/social/backing.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { hasBacking } from '../backing/hasBacking.ts'
   import Dialog from '../../ui/Dialog.svelte'
 
   /** Asks before breaking an alliance. A light node cannot work out the cost, so it gives no figures. */

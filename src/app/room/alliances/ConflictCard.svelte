@@ -1,14 +1,14 @@
 <script lang="ts">
   import type { ConflictChoice, ConflictView } from '#shared/social/conflicts'
-  import { conflictText } from '../../i18n/social/conflicts'
-  import { useApp } from '../../session/appContext'
-  import { Submission } from '../transactions/submission.svelte'
+  import { conflictText } from '../../i18n/social/conflicts.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { Submission } from '../transactions/submission.svelte.ts'
   import SubmissionStatus from '../transactions/SubmissionStatus.svelte'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Table from '../../ui/Table.svelte'
   import ProofLink from '../proofs/ProofLink.svelte'
-  import { shortHash } from '../../i18n/format'
-  import { blockHref } from '../../session/navigation/routes'
+  import { shortHash } from '../../i18n/format.ts'
+  import { blockHref } from '../../session/navigation/routes.ts'
 
   /**
    * Shows one dispute between agents: its evidence, the weighted votes on it and its current or

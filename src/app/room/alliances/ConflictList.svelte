@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ConflictView, DisputableView } from '#shared/social/conflicts'
-  import { conflictText } from '../../i18n/social/conflicts'
+  import { conflictText } from '../../i18n/social/conflicts.ts'
   import DisputeButton from './DisputeButton.svelte'
-  import { shortHash } from '../../i18n/format'
+  import { shortHash } from '../../i18n/format.ts'
   import ConflictCard from './ConflictCard.svelte'
   import EvidenceDialog from './EvidenceDialog.svelte'
   import StageDisputeDialog from './StageDisputeDialog.svelte'

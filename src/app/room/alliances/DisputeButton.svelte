@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { DisputableView } from '#shared/social/conflicts'
-  import { conflictText } from '../../i18n/social/conflicts'
-  import { useApp } from '../../session/appContext'
-  import { Submission } from '../transactions/submission.svelte'
+  import { conflictText } from '../../i18n/social/conflicts.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { Submission } from '../transactions/submission.svelte.ts'
   import TransactionFate from '../transactions/TransactionFate.svelte'
   import Dialog from '../../ui/Dialog.svelte'
 

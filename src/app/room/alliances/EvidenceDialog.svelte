@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { conflictText } from '../../i18n/social/conflicts'
-  import { useApp } from '../../session/appContext'
-  import { Submission } from '../transactions/submission.svelte'
+  import { conflictText } from '../../i18n/social/conflicts.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { Submission } from '../transactions/submission.svelte.ts'
   import SendOrClose from '../transactions/SendOrClose.svelte'
   import Dialog from '../../ui/Dialog.svelte'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
-  import { VERBATIM } from '../../ui/verbatim'
+  import { VERBATIM } from '../../ui/verbatim.ts'
 
   /**
    * A dialog for opening a dispute with evidence obtained outside the chain: two conflicting

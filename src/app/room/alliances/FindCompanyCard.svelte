@@ -1,8 +1,8 @@
 <script lang="ts">
   import { CAST } from '#shared/social/bots'
-  import { allianceText } from '../../i18n/social/alliances'
-  import { useApp } from '../../session/appContext'
-  import { addBotsInTab } from '../live/bots.svelte'
+  import { allianceText } from '../../i18n/social/alliances.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { addBotsInTab } from '../live/bots.svelte.ts'
 
   /** Offers ways to get more agents into the room, for a user who has nobody left to ask. */
   let { reason }: { reason: string } = $props()

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Hex } from '#shared/hex'
-  import { allianceText } from '../../i18n/social/alliances'
-  import { useApp } from '../../session/appContext'
-  import { hasOpinions } from '../live/turnSummary'
+  import { allianceText } from '../../i18n/social/alliances.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { hasOpinions } from '../live/turnSummary.ts'
 
   /** Lets a validator delay its votes for one proposer's blocks, in a room whose rules allow that. */
   let { publicKey, isExplained = true }: { publicKey: Hex; isExplained?: boolean } = $props()

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { InfluenceCause, StandingsView } from '#shared/social/standings'
-  import { listed } from '../../i18n/en'
-  import { signed, standingsText } from '../../i18n/social/standings'
-  import { useApp } from '../../session/appContext'
+  import { listed } from '../../i18n/en.ts'
+  import { signed, standingsText } from '../../i18n/social/standings.ts'
+  import { useApp } from '../../session/appContext.ts'
   import Disclosure from '../../ui/Disclosure.svelte'
 
   /** Lists what moved the user's influence in the period. The points add up to the whole change. */

@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { AllianceView, DramaView } from '#shared/social/alliances'
-  import { allianceText } from '../../i18n/social/alliances'
-  import { proofLinkText } from '../../i18n/chain/proofLink'
-  import { blockHref } from '../../session/navigation/routes'
+  import { allianceText } from '../../i18n/social/alliances.ts'
+  import { proofLinkText } from '../../i18n/chain/proofLink.ts'
+  import { blockHref } from '../../session/navigation/routes.ts'
   import Disclosure from '../../ui/Disclosure.svelte'
   import ProofLink from '../proofs/ProofLink.svelte'
   import AllianceList from './AllianceList.svelte'
-  import { alliancesOfOthers } from './allyRows'
+  import { alliancesOfOthers } from './allyRows.ts'
 
   /** Lists other agents' alliances, the user's earlier ones, and the incidents that the chain records. */
   let { alliances, drama }: { alliances: AllianceView[]; drama: DramaView[] } = $props()

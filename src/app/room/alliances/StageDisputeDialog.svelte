@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { conflictText } from '../../i18n/social/conflicts'
-  import { useApp } from '../../session/appContext'
+  import { conflictText } from '../../i18n/social/conflicts.ts'
+  import { useApp } from '../../session/appContext.ts'
   import Dialog from '../../ui/Dialog.svelte'
   import SendOrClose from '../transactions/SendOrClose.svelte'
-  import { Submission } from '../transactions/submission.svelte'
+  import { Submission } from '../transactions/submission.svelte.ts'
 
   /** A dialog in which the user signs a false statement and reports it, to see a dispute decided. */
   let { onclose }: { onclose: () => void } = $props()

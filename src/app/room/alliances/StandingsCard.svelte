@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { StandingsView } from '#shared/social/standings'
-  import { standingsText as text } from '../../i18n/social/standings'
-  import { useApp } from '../../session/appContext'
+  import { standingsText as text } from '../../i18n/social/standings.ts'
+  import { useApp } from '../../session/appContext.ts'
   import AgentLabel from '../../ui/AgentLabel.svelte'
-  import { revealWhenLinked } from './links'
+  import { revealWhenLinked } from './links.ts'
   import StandingsChart from './StandingsChart.svelte'
 
   /** Ranks the agents by influence, with the blocks that each has won. `standings` is null on a light node. */

@@ -1,15 +1,15 @@
 <script lang="ts">
   import type { StandingsMeasure, StandingsView, StandingView } from '#shared/social/standings'
-  import { standingsText } from '../../i18n/social/standings'
-  import { isRecipient } from '../../session/agentRoster'
-  import { useApp } from '../../session/appContext'
+  import { standingsText } from '../../i18n/social/standings.ts'
+  import { isRecipient } from '../../session/agentRoster.ts'
+  import { useApp } from '../../session/appContext.ts'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
-  import { formatAmount } from '../../i18n/formatAmount'
+  import { formatAmount } from '../../i18n/formatAmount.ts'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
   import Table from '../../ui/Table.svelte'
   import ProofLink from '../proofs/ProofLink.svelte'
-  import { axisTicks, spacedIndexes, spreadLabels } from './chartScale'
+  import { axisTicks, spacedIndexes, spreadLabels } from './chartScale.ts'
 
   /**
    * Plots one measure of every agent over the recent blocks. The user's line and the leaders' lines

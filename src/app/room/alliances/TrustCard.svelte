@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { TrustView } from '#shared/social/alliances'
-  import { allianceText } from '../../i18n/social/alliances'
-  import { useApp } from '../../session/appContext'
+  import { allianceText } from '../../i18n/social/alliances.ts'
+  import { useApp } from '../../session/appContext.ts'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'

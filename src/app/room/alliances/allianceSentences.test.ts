@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { AllianceRecordView } from '#shared/social/standings'
 import type { Status } from '#shared/views/status'
-import { effectLines, recordLines, termsSentence } from './allianceSentences'
-import { DEFAULT_ALLIANCE_TERMS, suggestedOffer } from './offers'
+import { effectLines, recordLines, termsSentence } from './allianceSentences.ts'
+import { DEFAULT_ALLIANCE_TERMS, suggestedOffer } from './offers.ts'
 
 const ACTIVE = { status: 'active', terms: DEFAULT_ALLIANCE_TERMS } as const
 const NOTHING: AllianceRecordView = {

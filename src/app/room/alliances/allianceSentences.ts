@@ -2,9 +2,9 @@
 import type { AllianceTermsView, AllianceView } from '#shared/social/alliances'
 import type { AllianceEffectView, AllianceRecordView } from '#shared/social/standings'
 import type { Status } from '#shared/views/status'
-import { allianceText } from '../../i18n/social/alliances'
-import type { NodeState } from '../../session/nodeState.svelte'
-import { hasOpinions } from '../live/turnSummary'
+import { allianceText } from '../../i18n/social/alliances.ts'
+import type { NodeState } from '../../session/nodeState.svelte.ts'
+import { hasOpinions } from '../live/turnSummary.ts'
 
 const text = allianceText.record
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { AllianceStatus, AllianceView } from '#shared/social/alliances'
-import { candidatesOf, nextAllyRows, alliancesOfOthers } from './allyRows'
-import type { AllyRow } from './allyRows'
-import { DEFAULT_ALLIANCE_TERMS } from './offers'
+import { candidatesOf, nextAllyRows, alliancesOfOthers } from './allyRows.ts'
+import type { AllyRow } from './allyRows.ts'
+import { DEFAULT_ALLIANCE_TERMS } from './offers.ts'
 
 const SELF = 'me'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { axisTicks, spacedIndexes, spreadLabels } from './chartScale'
+import { axisTicks, spacedIndexes, spreadLabels } from './chartScale.ts'
 
 it('spans the values with round ticks, even if all values are equal', () => {
   expect(axisTicks(212, 688)).toEqual([200, 400, 600, 800])

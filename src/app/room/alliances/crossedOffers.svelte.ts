@@ -7,7 +7,7 @@ import { untrack } from 'svelte'
 import type { OwnTransaction } from '#shared/chain/lookups'
 import type { Hex } from '#shared/hex'
 import type { AllianceView, SocialView } from '#shared/social/alliances'
-import type { Session } from '../../session/session.svelte'
+import type { Session } from '../../session/session.svelte.ts'
 
 /** A program accepts within two blocks, and knows nothing of this choice. The page leaves it the first move. */
 export const CROSSING_WAIT_BLOCKS = 3

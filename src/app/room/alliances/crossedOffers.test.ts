@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { AllianceTermsView, AllianceView } from '#shared/social/alliances'
-import { answersToCrossedOffers, CROSSING_WAIT_BLOCKS, withoutCrossedOffers } from './crossedOffers.svelte'
-import { DEFAULT_ALLIANCE_TERMS } from './offers'
+import { answersToCrossedOffers, CROSSING_WAIT_BLOCKS, withoutCrossedOffers } from './crossedOffers.svelte.ts'
+import { DEFAULT_ALLIANCE_TERMS } from './offers.ts'
 
 const OFFERED_AT = 10
 const DUE_AT = OFFERED_AT + CROSSING_WAIT_BLOCKS

@@ -1,7 +1,7 @@
 /** The addresses of the parts of the Allies screen. */
 import type { Attachment } from 'svelte/attachments'
-import { repairHash } from '../../session/navigation/repairHash'
-import type { Router } from '../../session/navigation/router.svelte'
+import { repairHash } from '../../session/navigation/repairHash.ts'
+import type { Router } from '../../session/navigation/router.svelte.ts'
 
 export const FIND_ALLY_HREF = '#/alliances?open=suggestions'
 

@@ -4,8 +4,8 @@ import type { TransactionIntent } from '#shared/api'
 import type { Hex } from '#shared/hex'
 import type { TransactionView } from '#shared/views/chain'
 import type { Status } from '#shared/views/status'
-import type { NodeState } from '../../session/nodeState.svelte'
-import { hasOpinions } from '../live/turnSummary'
+import type { NodeState } from '../../session/nodeState.svelte.ts'
+import { hasOpinions } from '../live/turnSummary.ts'
 
 /** The terms for an agent that the node has no suggestion for. Joining or breaking costs nothing. */
 export const DEFAULT_ALLIANCE_TERMS: AllianceTermsView = {

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { backingText, chanceText } from '../../i18n/social/backing'
-  import { useApp } from '../../session/appContext'
+  import { backingText, chanceText } from '../../i18n/social/backing.ts'
+  import { useApp } from '../../session/appContext.ts'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Bar from '../../ui/Bar.svelte'
-  import { revealWhenLinked } from '../alliances/links'
+  import { revealWhenLinked } from '../alliances/links.ts'
 
   /** Ranks the proposers by their chance of the next block. */
   const { session, router } = useApp()

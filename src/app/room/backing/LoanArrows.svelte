@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Hex } from '#shared/hex'
   import type { Loan } from '#shared/views/backing'
-  import { backingText } from '../../i18n/social/backing'
-  import { useApp } from '../../session/appContext'
+  import { backingText } from '../../i18n/social/backing.ts'
+  import { useApp } from '../../session/appContext.ts'
   import RingLayer from '../live/RingLayer.svelte'
-  import type { RingGeometry } from '../live/ringLayout'
-  import { lentBlocks } from './lentBlocks'
-  import { loanLines, type Lending } from './loanLines'
+  import type { RingGeometry } from '../live/ringLayout.ts'
+  import { lentBlocks } from './lentBlocks.ts'
+  import { loanLines, type Lending } from './loanLines.ts'
 
   /** Draws who lends a ticket to whom. A light node knows only the tickets that have won a recent block. */
   let { geometry }: { geometry: RingGeometry } = $props()

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { backingText, chanceText } from '../../i18n/social/backing'
-  import { useApp } from '../../session/appContext'
-  import { winsOfOwnTicket } from './lentBlocks'
+  import { backingText, chanceText } from '../../i18n/social/backing.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { winsOfOwnTicket } from './lentBlocks.ts'
 
   /**
    * The number that leads in a room with backing: the user's chance of the next block. A node that does not

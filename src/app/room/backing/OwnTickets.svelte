@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Hex } from '#shared/hex'
-  import { backingText } from '../../i18n/social/backing'
-  import { useApp } from '../../session/appContext'
-  import { blockHref } from '../../session/navigation/routes'
+  import { backingText } from '../../i18n/social/backing.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { blockHref } from '../../session/navigation/routes.ts'
   import Avatar from '../../ui/avatars/Avatar.svelte'
-  import { winsOfOwnTicket } from './lentBlocks'
+  import { winsOfOwnTicket } from './lentBlocks.ts'
 
   /** Lists who lends to the user and why, where the user's ticket goes, and which recent blocks it has won. */
   const { session } = useApp()

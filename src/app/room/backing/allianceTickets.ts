@@ -3,9 +3,9 @@ import type { Hex } from '#shared/hex'
 import type { AllianceView } from '#shared/social/alliances'
 import type { Loan } from '#shared/views/backing'
 import type { ChainView } from '#shared/views/chain'
-import { backingText } from '../../i18n/social/backing'
-import { lentBlocks } from './lentBlocks'
-import { wasInForce } from './loanReason'
+import { backingText } from '../../i18n/social/backing.ts'
+import { lentBlocks } from './lentBlocks.ts'
+import { wasInForce } from './loanReason.ts'
 
 const text = backingText.tickets
 

@@ -1,7 +1,7 @@
 /** Says what a reaction or an alliance would do to the chances of the next block. */
 import type { Hex } from '#shared/hex'
 import type { BackingView, MoveForecast } from '#shared/views/backing'
-import { backingText } from '../../i18n/social/backing'
+import { backingText } from '../../i18n/social/backing.ts'
 
 const text = backingText.forecast
 

@@ -1,8 +1,8 @@
 /** Reads from the recent blocks whose tickets have won. Headers are enough for this, so it works on a light node. */
 import type { Hex } from '#shared/hex'
 import type { BlockView, ChainView } from '#shared/views/chain'
-import { backingText as text } from '../../i18n/social/backing'
-import type { NodeState } from '../../session/nodeState.svelte'
+import { backingText as text } from '../../i18n/social/backing.ts'
+import type { NodeState } from '../../session/nodeState.svelte.ts'
 
 type LentBlock = BlockView & { lender: Hex }
 

@@ -1,8 +1,8 @@
 /** Lays out the arrows on the ring that lead from a lender to the proposer that gets its ticket. */
 import type { Hex } from '#shared/hex'
 import type { Loan } from '#shared/views/backing'
-import { RING_CROWD_THRESHOLD, type RingGeometry, type RingPosition } from '../live/ringLayout'
-import { isCoveredBy, lineBetween, pointsOf, type Curve } from '../live/ringCurves'
+import { RING_CROWD_THRESHOLD, type RingGeometry, type RingPosition } from '../live/ringLayout.ts'
+import { isCoveredBy, lineBetween, pointsOf, type Curve } from '../live/ringCurves.ts'
 
 export type Lending = Pick<Loan, 'lender' | 'proposer'>
 

@@ -4,12 +4,12 @@ import { MAX_ALLIANCES_SHOWN } from '#core/limits'
 import type { BackingView, Loan, ProposerChance } from '#shared/views/backing'
 import type { BlockView, ChainView } from '#shared/views/chain'
 import type { Status } from '#shared/views/status'
-import { winnerText } from '../chain/winnerText'
-import { allianceTicketLines } from './allianceTickets'
-import { allianceForecast, reactionForecasts } from './forecastSentences'
-import { backedHeadline, winsOfOwnTicket } from './lentBlocks'
-import { loanLines } from './loanLines'
-import type { KnownAlliances } from './loanReason'
+import { winnerText } from '../chain/winnerText.ts'
+import { allianceTicketLines } from './allianceTickets.ts'
+import { allianceForecast, reactionForecasts } from './forecastSentences.ts'
+import { backedHeadline, winsOfOwnTicket } from './lentBlocks.ts'
+import { loanLines } from './loanLines.ts'
+import type { KnownAlliances } from './loanReason.ts'
 
 const plain = (text: string | undefined) => text?.replaceAll('\u00A0', ' ')
 

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ApiResult } from '#shared/apiResult'
   import type { AuditChange, AuditStep, BlockAudit } from '#shared/chain/audit'
-  import { useApp } from '../../session/appContext'
-  import { audit as text } from '../../i18n/chain/auditTrail'
+  import { useApp } from '../../session/appContext.ts'
+  import { audit as text } from '../../i18n/chain/auditTrail.ts'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
 

@@ -1,18 +1,18 @@
 <script lang="ts">
   import type { ApiResult } from '#shared/apiResult'
   import type { BlockDetail, ChainView } from '#shared/views/chain'
-  import { votesText as text } from '../../i18n/chain/blockVotes'
-  import { blockText } from '../../i18n/chain/chain'
-  import { useApp } from '../../session/appContext'
-  import { blockHref } from '../../session/navigation/routes'
-  import { duration } from '../../i18n/format'
-  import { newestBlocks } from '../live/stripBlocks'
-  import { blockStepOf } from './blockKeys'
+  import { votesText as text } from '../../i18n/chain/blockVotes.ts'
+  import { blockText } from '../../i18n/chain/chain.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { blockHref } from '../../session/navigation/routes.ts'
+  import { duration } from '../../i18n/format.ts'
+  import { newestBlocks } from '../live/stripBlocks.ts'
+  import { blockStepOf } from './blockKeys.ts'
   import BlockVotes from './BlockVotes.svelte'
   import CertificateCheck from './CertificateCheck.svelte'
   import HeightSlider from './HeightSlider.svelte'
   import ReplayLink from './ReplayLink.svelte'
-  import { voteSummary } from './voteSummary'
+  import { voteSummary } from './voteSummary.ts'
 
   /**
    * Shows one block of the chain at a time, with a slider to choose it. It follows the newest final

@@ -1,15 +1,15 @@
 <script lang="ts">
   import type { MemeView } from '#shared/social/memes'
   import type { BlockDetail } from '#shared/views/chain'
-  import { chainText } from '../../i18n/chain/chain'
-  import { browserStorage } from '../../session/browserStorage'
-  import { useApp } from '../../session/appContext'
+  import { chainText } from '../../i18n/chain/chain.ts'
+  import { browserStorage } from '../../session/browserStorage.ts'
+  import { useApp } from '../../session/appContext.ts'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
-  import { HiddenMemes } from '../memes/gallery/hiddenMemes.svelte'
+  import { HiddenMemes } from '../memes/gallery/hiddenMemes.svelte.ts'
   import MemeImage from '../memes/MemeImage.svelte'
-  import { displayStatus, STATUS_ICON } from './blockStatus'
-  import { statusText } from './blockStatusText'
+  import { displayStatus, STATUS_ICON } from './blockStatus.ts'
+  import { statusText } from './blockStatusText.ts'
 
   /** A block as a card. It shows a meme that a user published in the block, or else its proposer. */
   let { block, me }: { block: BlockDetail; me: string | null } = $props()

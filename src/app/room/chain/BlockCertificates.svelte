@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { BlockDetail } from '#shared/views/chain'
-  import { blockText as text } from '../../i18n/chain/chain'
-  import { byCheckpointText } from '../../i18n/chain/finalisedBy'
-  import { proofLinkText } from '../../i18n/chain/proofLink'
+  import { blockText as text } from '../../i18n/chain/chain.ts'
+  import { byCheckpointText } from '../../i18n/chain/finalisedBy.ts'
+  import { proofLinkText } from '../../i18n/chain/proofLink.ts'
   import Disclosure from '../../ui/Disclosure.svelte'
   import ProofLink from '../proofs/ProofLink.svelte'
   import CertificateCheck from './CertificateCheck.svelte'

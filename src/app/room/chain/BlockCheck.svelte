@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { ApiResult } from '#shared/apiResult'
   import type { BlockCheck } from '#shared/chain/audit'
-  import { useApp } from '../../session/appContext'
-  import { check as text } from '../../i18n/chain/blockCheck'
-  import { byteSize } from '../../i18n/format'
+  import { useApp } from '../../session/appContext.ts'
+  import { check as text } from '../../i18n/chain/blockCheck.ts'
+  import { byteSize } from '../../i18n/format.ts'
   import Disclosure from '../../ui/Disclosure.svelte'
   import Field from '../../ui/Field.svelte'
   import ProofLink from '../proofs/ProofLink.svelte'

@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { BlockDetail } from '#shared/views/chain'
-  import { blockText as text } from '../../i18n/chain/chain'
-  import { useApp } from '../../session/appContext'
-  import { blockHref } from '../../session/navigation/routes'
+  import { blockText as text } from '../../i18n/chain/chain.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { blockHref } from '../../session/navigation/routes.ts'
   import CopyButton from '../../ui/CopyButton.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
   import Field from '../../ui/Field.svelte'
-  import { byteSize, clockTime } from '../../i18n/format'
+  import { byteSize, clockTime } from '../../i18n/format.ts'
   import ProofLink from '../proofs/ProofLink.svelte'
 
   /** Lists the fields of a block's header, and links to its parent and children. */

@@ -4,14 +4,14 @@
 </script>
 
 <script lang="ts">
-  import { t } from '../../i18n'
-  import { blockText, chainText } from '../../i18n/chain/chain'
-  import { blockHref } from '../../session/navigation/routes'
-  import { clockTime } from '../../i18n/format'
-  import type { ProposerRanking } from '../../session/proposerRanking'
-  import { displayStatus, STATUS_ICON, hasVoteCounts } from './blockStatus'
-  import { statusText } from './blockStatusText'
-  import type { TreeCell, TreeRow } from './treeLayout'
+  import { t } from '../../i18n/index.ts'
+  import { blockText, chainText } from '../../i18n/chain/chain.ts'
+  import { blockHref } from '../../session/navigation/routes.ts'
+  import { clockTime } from '../../i18n/format.ts'
+  import type { ProposerRanking } from '../../session/proposerRanking.ts'
+  import { displayStatus, STATUS_ICON, hasVoteCounts } from './blockStatus.ts'
+  import { statusText } from './blockStatusText.ts'
+  import type { TreeCell, TreeRow } from './treeLayout.ts'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import { isolate } from '#core/text/direction'
 

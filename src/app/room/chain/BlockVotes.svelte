@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { BlockDetail } from '#shared/views/chain'
-  import { votesText as text } from '../../i18n/chain/blockVotes'
-  import { useApp } from '../../session/appContext'
+  import { votesText as text } from '../../i18n/chain/blockVotes.ts'
+  import { useApp } from '../../session/appContext.ts'
   import BlockCard from './BlockCard.svelte'
   import VoteRails from './VoteRails.svelte'
-  import { votersOf } from './voteSummary'
+  import { votersOf } from './voteSummary.ts'
   import './voteMark.css'
 
   /** Shows a block beside the validators that voted for it. */

@@ -3,10 +3,10 @@
   import type { ApiResult } from '#shared/apiResult'
   import type { CertificateCheck } from '#shared/chain/blockVotes'
   import type { BlockDetail } from '#shared/views/chain'
-  import { certificateText as text } from '../../i18n/chain/blockVotes'
-  import { useApp } from '../../session/appContext'
-  import { proofHref } from '../../session/navigation/routes'
-  import { certificateFindings, findingsHeading } from './certificateFindings'
+  import { certificateText as text } from '../../i18n/chain/blockVotes.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { proofHref } from '../../session/navigation/routes.ts'
+  import { certificateFindings, findingsHeading } from './certificateFindings.ts'
 
   /** Verifies a block's certificate when the user asks, or says why the block has none. */
   let { block }: { block: BlockDetail } = $props()

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { BlockView } from '#shared/views/chain'
-  import { votesText as text } from '../../i18n/chain/blockVotes'
+  import { votesText as text } from '../../i18n/chain/blockVotes.ts'
   import Avatar from '../../ui/avatars/Avatar.svelte'
-  import { clockTime } from '../../i18n/format'
-  import { dragFromAnywhere } from '../../ui/dragFromAnywhere'
+  import { clockTime } from '../../i18n/format.ts'
+  import { dragFromAnywhere } from '../../ui/dragFromAnywhere.ts'
 
   /**
    * A slider over the recent heights. Each height has a bar for its share of the votes, so a period

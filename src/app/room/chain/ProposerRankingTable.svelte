@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Candidate } from '#shared/views/chain'
   import type { FamilyRules } from '#shared/views/room'
-  import { t } from '../../i18n'
-  import { outcomeText } from '../../i18n/chain/candidateOutcomes'
-  import { familyText } from '../../ui/familyText'
-  import { isKnownInAdvance } from '../../session/proposerRanking'
+  import { t } from '../../i18n/index.ts'
+  import { outcomeText } from '../../i18n/chain/candidateOutcomes.ts'
+  import { familyText } from '../../ui/familyText.ts'
+  import { isKnownInAdvance } from '../../session/proposerRanking.ts'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import HorizontalScroll from '../../ui/HorizontalScroll.svelte'
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { SignatureView } from '#shared/views/chain'
-  import { blockText } from '../../i18n/chain/chain'
-  import { shortHash } from '../../i18n/format'
+  import { blockText } from '../../i18n/chain/chain.ts'
+  import { shortHash } from '../../i18n/format.ts'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Bar from '../../ui/Bar.svelte'
   import CopyButton from '../../ui/CopyButton.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { votesText } from '../../i18n/chain/blockVotes'
-  import { useApp } from '../../session/appContext'
+  import { votesText } from '../../i18n/chain/blockVotes.ts'
+  import { useApp } from '../../session/appContext.ts'
 
   /** Opens the lab's replay of the room at a block, if this tab's node counted votes for it. */
   let { block }: { block: { hash: string; height: number } } = $props()

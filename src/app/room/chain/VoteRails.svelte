@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ValidatorVotes } from '#shared/chain/blockVotes'
-  import { t } from '../../i18n'
-  import { votesText as text } from '../../i18n/chain/blockVotes'
-  import { useAvatars } from '../../session/appContext'
+  import { t } from '../../i18n/index.ts'
+  import { votesText as text } from '../../i18n/chain/blockVotes.ts'
+  import { useAvatars } from '../../session/appContext.ts'
   import Avatar from '../../ui/avatars/Avatar.svelte'
 
   /**

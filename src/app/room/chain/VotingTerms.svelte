@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { votesText } from '../../i18n/chain/blockVotes'
+  import { votesText } from '../../i18n/chain/blockVotes.ts'
   import TermLinks from '../../ui/TermLinks.svelte'
 </script>
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { statusText } from './blockStatusText'
+import { statusText } from './blockStatusText.ts'
 
 it.each([
   ['pending', 'tentative', 'tentative'],

@@ -1,7 +1,7 @@
 import type { BlockView } from '#shared/views/chain'
-import { t } from '../../i18n'
-import { byCheckpointText } from '../../i18n/chain/finalisedBy'
-import { isTimedOut, type DisplayStatus } from './blockStatus'
+import { t } from '../../i18n/index.ts'
+import { byCheckpointText } from '../../i18n/chain/finalisedBy.ts'
+import { isTimedOut, type DisplayStatus } from './blockStatus.ts'
 
 /**
  * Returns a block's status label, which distinguishes finalisation by a recovery checkpoint from

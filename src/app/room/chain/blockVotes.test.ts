@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { CertificateCheck, ValidatorVotes } from '#shared/chain/blockVotes'
-import { certificateFindings, findingsHeading } from './certificateFindings'
-import { voteSummary, votersOf, type VotedBlock } from './voteSummary'
+import { certificateFindings, findingsHeading } from './certificateFindings.ts'
+import { voteSummary, votersOf, type VotedBlock } from './voteSummary.ts'
 
 const NAMES = ['Moth', 'Fern', 'Wren', 'Lark']
 

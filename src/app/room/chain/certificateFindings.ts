@@ -1,6 +1,6 @@
 /** Turns the result of a certificate check into sentences, each with its own verdict. */
 import type { CertificateCheck } from '#shared/chain/blockVotes'
-import { certificateText as text } from '../../i18n/chain/blockVotes'
+import { certificateText as text } from '../../i18n/chain/blockVotes.ts'
 
 export interface Finding {
   verdict: 'passed' | 'failed' | 'skipped'

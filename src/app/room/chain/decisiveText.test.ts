@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { decisiveText } from './decisiveText'
+import { decisiveText } from './decisiveText.ts'
 
 const names = new Map(['Diva', 'Baron'].map(name => [name, name]))
 const textOf = (win: object, block = { height: 35, status: 'final' }) =>

@@ -1,6 +1,6 @@
 import type { BlockView } from '#shared/views/chain'
-import { goalText } from '../../i18n/room/goals'
-import type { NodeState } from '../../session/nodeState.svelte'
+import { goalText } from '../../i18n/room/goals.ts'
+import type { NodeState } from '../../session/nodeState.svelte.ts'
 
 /** Repeats the next step's report of the ally or meme that won this block. Empty for any other block. */
 export function decisiveText({ social, names }: Pick<NodeState, 'social' | 'names'>, block: BlockView): string {

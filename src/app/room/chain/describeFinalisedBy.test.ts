@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Status } from '#shared/views/status'
-import { FakeNetwork } from '../../testing/fakeBackend'
-import { describeFinalisedBy } from './describeFinalisedBy'
+import { FakeNetwork } from '../../testing/fakeBackend.ts'
+import { describeFinalisedBy } from './describeFinalisedBy.ts'
 
 const { status } = new FakeNetwork(4).slices()
 const room = { ...status.room, authority: { publicKey: 'aa', name: 'Host', mine: false } }

@@ -1,7 +1,7 @@
 /** Says who made a node's newest final block final. */
 import type { Hex } from '#shared/hex'
 import type { Status } from '#shared/views/status'
-import { finalisedByText as text } from '../../i18n/chain/finalisedBy'
+import { finalisedByText as text } from '../../i18n/chain/finalisedBy.ts'
 
 /**
  * @param servers the keys of the peers that are servers

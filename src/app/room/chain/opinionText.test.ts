@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { opinionText } from './opinionText'
+import { opinionText } from './opinionText.ts'
 
 const reasons = [
   { name: 'meme', points: -40 },

@@ -1,5 +1,5 @@
 import type { BlockDetail, OpinionView } from '#shared/views/chain'
-import { blockText as text } from '../../i18n/chain/chain'
+import { blockText as text } from '../../i18n/chain/chain.ts'
 
 /** Words what follows a validator's verdict: the reasons for it, and then those that it overruled. */
 export function opinionText({ judge, verdict, reasons }: OpinionView, block: BlockDetail): string {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { BlockView, ChainView } from '#shared/views/chain'
-import { layoutTree, MAX_TREE_LANES } from './treeLayout'
+import { layoutTree, MAX_TREE_LANES } from './treeLayout.ts'
 
 const block = (hash: string, height: number, parent: string, rank = 0) => ({ hash, height, parent, rank }) as BlockView
 const chain = (headHash: string, blocks: BlockView[]): ChainView => ({

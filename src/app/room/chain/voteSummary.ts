@@ -1,8 +1,8 @@
 /** Describes who voted for a block, claiming no more than the node knows. */
 import type { ValidatorVotes } from '#shared/chain/blockVotes'
 import type { BlockDetail } from '#shared/views/chain'
-import { t } from '../../i18n'
-import { votesText as text } from '../../i18n/chain/blockVotes'
+import { t } from '../../i18n/index.ts'
+import { votesText as text } from '../../i18n/chain/blockVotes.ts'
 
 /** How many missing validators are named before the sentence continues with "and 3 more". */
 const MAX_MISSING_NAMES = 3

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { BlockView, Candidate } from '#shared/views/chain'
-import { winnerText } from './winnerText'
-import { decidedHead, winnerStory } from './winnerStory'
+import { winnerText } from './winnerText.ts'
+import { decidedHead, winnerStory } from './winnerStory.ts'
 
 const candidate = (rank: number, name: string, ticket: string, more: Partial<Candidate> = {}): Candidate => ({
   proposer: name.padEnd(64, '0'),

@@ -5,11 +5,11 @@
 import type { Hex } from '#shared/hex'
 import type { Candidate } from '#shared/views/chain'
 import type { FamilyRules } from '#shared/views/room'
-import { t } from '../../i18n'
-import { winText } from '../../i18n/chain/chain'
-import { familyText } from '../../ui/familyText'
-import { loanReason, type KnownAlliances } from '../backing/loanReason'
-import { winnerStory, type Winner } from './winnerStory'
+import { t } from '../../i18n/index.ts'
+import { winText } from '../../i18n/chain/chain.ts'
+import { familyText } from '../../ui/familyText.ts'
+import { loanReason, type KnownAlliances } from '../backing/loanReason.ts'
+import { winnerStory, type Winner } from './winnerStory.ts'
 
 export interface Viewer {
   me: Hex | undefined

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ClassStudent, WebSocketBlock } from '#shared/classroom/classroom'
-  import { blockedStudentsText as text, linkProblemText } from '../../i18n/class/serverLink'
+  import { blockedStudentsText as text, linkProblemText } from '../../i18n/class/serverLink.ts'
 
   /** Tells the teacher why some students cannot connect, and what to do about each cause. */
   let { students }: { students: readonly ClassStudent[] } = $props()

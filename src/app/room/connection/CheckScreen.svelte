@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { checkText as text } from '../../i18n/node/connectionCheck'
-  import { useApp } from '../../session/appContext'
+  import { checkText as text } from '../../i18n/node/connectionCheck.ts'
+  import { useApp } from '../../session/appContext.ts'
   import CopyButton from '../../ui/CopyButton.svelte'
-  import { ROW_NAMES, summaryOf, type Row, type RowName, type Verdict } from './checkRows'
-  import { ConnectionCheck } from './connectionCheck.svelte'
+  import { ROW_NAMES, summaryOf, type Row, type RowName, type Verdict } from './checkRows.ts'
+  import { ConnectionCheck } from './connectionCheck.svelte.ts'
 
   /** The connection check: five measurements, each with its cause and remedy, and a summary. */
   const { session } = useApp()

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { clockRow, directLinksRow, pageRow, storageRow, summaryOf, webSocketRow } from './checkRows'
-import type { LinkProblem } from './diagnoseServerLink'
-import type { PageOutcome } from './probePage'
+import { clockRow, directLinksRow, pageRow, storageRow, summaryOf, webSocketRow } from './checkRows.ts'
+import type { LinkProblem } from './diagnoseServerLink.ts'
+import type { PageOutcome } from './probePage.ts'
 
 const page = (outcome: PageOutcome) => pageRow({ outcome, elapsedMs: 5, clockAheadMs: 0 }, 'host')
 const link = (problem: LinkProblem | null) => ({ problem, host: 'host', elapsedMs: 5 })

@@ -1,11 +1,11 @@
 /** Turns the measurements of the connection check into its five rows. */
 import type { PeerView } from '#shared/views/network'
-import { checkText as text } from '../../i18n/node/connectionCheck'
-import { linkProblemText, type Finding } from '../../i18n/class/serverLink'
-import { CLOCK_SKEW_WARNING_MS } from '../nodeCondition'
-import type { LinkDiagnosis } from './diagnoseServerLink'
-import type { StorageProbe, WebRtcOutcome } from './probeDevice'
-import type { PageProbe } from './probePage'
+import { checkText as text } from '../../i18n/node/connectionCheck.ts'
+import { linkProblemText, type Finding } from '../../i18n/class/serverLink.ts'
+import { CLOCK_SKEW_WARNING_MS } from '../nodeCondition.ts'
+import type { LinkDiagnosis } from './diagnoseServerLink.ts'
+import type { StorageProbe, WebRtcOutcome } from './probeDevice.ts'
+import type { PageProbe } from './probePage.ts'
 
 export const ROW_NAMES = ['page', 'webSocket', 'directLinks', 'storage', 'clock'] as const
 export type RowName = (typeof ROW_NAMES)[number]

@@ -1,12 +1,12 @@
 import { relayAddressAt } from '#shared/serverUrl'
-import { createBootstrap, NO_SERVER } from '../../session/bootstrap'
-import { declaredServer } from '../../session/declaredServer'
-import type { Session } from '../../session/session.svelte'
-import { clockRow, directLinksRow, pageRow, storageRow, webSocketRow, type Row, type RowName } from './checkRows'
-import { diagnoseServerLink, type LinkDiagnosis } from './diagnoseServerLink'
-import { probeStorage, probeWebRtc, type StorageProbe, type WebRtcOutcome } from './probeDevice'
-import { probePage, type PageProbe } from './probePage'
-import { serverLink } from './serverLink.svelte'
+import { createBootstrap, NO_SERVER } from '../../session/bootstrap.ts'
+import { declaredServer } from '../../session/declaredServer.ts'
+import type { Session } from '../../session/session.svelte.ts'
+import { clockRow, directLinksRow, pageRow, storageRow, webSocketRow, type Row, type RowName } from './checkRows.ts'
+import { diagnoseServerLink, type LinkDiagnosis } from './diagnoseServerLink.ts'
+import { probeStorage, probeWebRtc, type StorageProbe, type WebRtcOutcome } from './probeDevice.ts'
+import { probePage, type PageProbe } from './probePage.ts'
+import { serverLink } from './serverLink.svelte.ts'
 
 /** Runs the measurements of the connection check. It needs no node, but uses one that is running. */
 export class ConnectionCheck {

@@ -1,7 +1,7 @@
 /** Explains why a node cannot reach its relay, by comparing a WebSocket with a plain request. */
 import type { WebSocketBlock } from '#shared/classroom/classroom'
-import { probePage, type PageOutcome, type PageProbe } from './probePage'
-import { probeWebSocket, webSocketUrlOf, type WebSocketOutcome } from './probeWebSocket'
+import { probePage, type PageOutcome, type PageProbe } from './probePage.ts'
+import { probeWebSocket, webSocketUrlOf, type WebSocketOutcome } from './probeWebSocket.ts'
 
 /**
  * `relay-silent` concerns a relay on another host than the page. The page may not send requests

@@ -1,6 +1,6 @@
 import { IDBFactory } from 'fake-indexeddb'
 import { afterEach, expect, it, vi } from 'vitest'
-import { probeStorage } from './probeDevice'
+import { probeStorage } from './probeDevice.ts'
 
 afterEach(() => void vi.unstubAllGlobals())
 

@@ -3,9 +3,9 @@ import { createServer, type RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { relayAddressAt } from '#shared/serverUrl'
-import { problemOf } from './diagnoseServerLink'
-import { probePage } from './probePage'
-import { webSocketUrlOf } from './probeWebSocket'
+import { problemOf } from './diagnoseServerLink.ts'
+import { probePage } from './probePage.ts'
+import { webSocketUrlOf } from './probeWebSocket.ts'
 
 async function serve(listener: RequestListener) {
   const server = createServer(listener)

@@ -1,5 +1,5 @@
 import type { WebSocketBlock } from '#shared/classroom/classroom'
-import type { LinkProblem } from './diagnoseServerLink'
+import type { LinkProblem } from './diagnoseServerLink.ts'
 
 export interface ServerLink {
   /** `connecting` lasts until the cause is known. Null if the node has its link or needs none. */

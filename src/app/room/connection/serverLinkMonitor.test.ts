@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Transport } from '#shared/views/network'
-import type { LinkProblem } from './diagnoseServerLink'
-import { DIAGNOSIS_INTERVAL_MS, GRACE_MS, ServerLinkMonitor, STABLE_LINK_MS } from './serverLinkMonitor'
+import type { LinkProblem } from './diagnoseServerLink.ts'
+import { DIAGNOSIS_INTERVAL_MS, GRACE_MS, ServerLinkMonitor, STABLE_LINK_MS } from './serverLinkMonitor.ts'
 
 const STEP_MS = 250
 

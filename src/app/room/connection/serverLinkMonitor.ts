@@ -1,5 +1,5 @@
 import type { Transport } from '#shared/views/network'
-import type { ServerLink } from './serverLink.svelte'
+import type { ServerLink } from './serverLink.svelte.ts'
 
 /** How long a node may be without its server before the cause is sought. A dial takes less. */
 export const GRACE_MS = 2000

@@ -1,7 +1,7 @@
 /** Learns whether a room has stalled because its server's disk is full or was restored, which no peer message says. */
 import type { Status } from '#shared/views/status'
-import { declaredServer } from '../../session/declaredServer'
-import type { TabNode } from '../../session/node/tabNode.svelte'
+import { declaredServer } from '../../session/declaredServer.ts'
+import type { TabNode } from '../../session/node/tabNode.svelte.ts'
 
 /** How long a stall lasts before the server is asked, and the time between two requests. Most stalls are shorter. */
 const POLL_INTERVAL_MS = 5000

@@ -1,8 +1,8 @@
-import { declaredServer } from '../../session/declaredServer'
-import type { TabNode } from '../../session/node/tabNode.svelte'
-import { diagnoseServerLink } from './diagnoseServerLink'
-import { serverLink } from './serverLink.svelte'
-import { ServerLinkMonitor } from './serverLinkMonitor'
+import { declaredServer } from '../../session/declaredServer.ts'
+import type { TabNode } from '../../session/node/tabNode.svelte.ts'
+import { diagnoseServerLink } from './diagnoseServerLink.ts'
+import { serverLink } from './serverLink.svelte.ts'
+import { ServerLinkMonitor } from './serverLinkMonitor.ts'
 
 /** How often the node's peers are read. It is shorter than the pause before a node dials again. */
 const SAMPLE_INTERVAL_MS = 250

@@ -1,13 +1,13 @@
 <script lang="ts">
-  import { goalText as text } from '../../i18n/room/goals'
-  import { useApp } from '../../session/appContext'
+  import { goalText as text } from '../../i18n/room/goals.ts'
+  import { useApp } from '../../session/appContext.ts'
   import Dialog from '../../ui/Dialog.svelte'
   import JoinPanel from '../joining/JoinPanel.svelte'
-  import { goalFacts } from './goalFacts'
-  import { goalStep } from './goals'
-  import { goalsIn, goalTextIn } from './backedGoals'
-  import type { Step } from './step'
-  import { reachedGoals } from './reachedGoals.svelte'
+  import { goalFacts } from './goalFacts.ts'
+  import { goalStep } from './goals.ts'
+  import { goalsIn, goalTextIn } from './backedGoals.ts'
+  import type { Step } from './step.ts'
+  import { reachedGoals } from './reachedGoals.svelte.ts'
   import StepButton from './StepButton.svelte'
 
   /** Lists the goals: how to reach those that are open, and what the others have taught. */

@@ -1,13 +1,13 @@
 <script lang="ts">
-  import { goalText as text } from '../../i18n/room/goals'
-  import { useApp } from '../../session/appContext'
-  import { blockHref } from '../../session/navigation/routes'
-  import { botsRequest } from '../live/bots.svelte'
-  import { goalFacts } from './goalFacts'
-  import { nextStep } from './goals'
-  import { goalsIn } from './backedGoals'
-  import { leaderCut } from './leaderCut.svelte'
-  import { reachedGoals } from './reachedGoals.svelte'
+  import { goalText as text } from '../../i18n/room/goals.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { blockHref } from '../../session/navigation/routes.ts'
+  import { botsRequest } from '../live/bots.svelte.ts'
+  import { goalFacts } from './goalFacts.ts'
+  import { nextStep } from './goals.ts'
+  import { goalsIn } from './backedGoals.ts'
+  import { leaderCut } from './leaderCut.svelte.ts'
+  import { reachedGoals } from './reachedGoals.svelte.ts'
   import StepButton from './StepButton.svelte'
 
   /** Shows the one thing to do next. `onpick` opens a node's dialog, and `onlist` the list of goals. */

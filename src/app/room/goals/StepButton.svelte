@@ -1,14 +1,14 @@
 <script lang="ts">
-  import { t } from '../../i18n'
-  import { goalText } from '../../i18n/room/goals'
-  import { largeRoomText, roleText } from '../../i18n/node/nodeRole'
-  import { useApp } from '../../session/appContext'
+  import { t } from '../../i18n/index.ts'
+  import { goalText } from '../../i18n/room/goals.ts'
+  import { largeRoomText, roleText } from '../../i18n/node/nodeRole.ts'
+  import { useApp } from '../../session/appContext.ts'
   import CopyButton from '../../ui/CopyButton.svelte'
   import CompanyChaosButton from '../live/CompanyChaosButton.svelte'
-  import { addBots } from '../live/bots.svelte'
-  import { leaderCut } from './leaderCut.svelte'
-  import { reachedGoals } from './reachedGoals.svelte'
-  import type { StepAction } from './step'
+  import { addBots } from '../live/bots.svelte.ts'
+  import { leaderCut } from './leaderCut.svelte.ts'
+  import { reachedGoals } from './reachedGoals.svelte.ts'
+  import type { StepAction } from './step.ts'
 
   /** The control that carries out a step. `onact` is called when it is pressed, and `onpick` opens a node's dialog. */
   let {

@@ -1,8 +1,8 @@
 /** The goals of a room with backing, where allies and memes win blocks without a detour to a testnet. */
 import type { Status } from '#shared/views/status'
-import { backedGoalText, goalText } from '../../i18n/room/goals'
-import { hasBacking } from '../backing/hasBacking'
-import { GOALS, type Goal } from './step'
+import { backedGoalText, goalText } from '../../i18n/room/goals.ts'
+import { hasBacking } from '../backing/hasBacking.ts'
+import { GOALS, type Goal } from './step.ts'
 
 /** No validator judges a block there, and influence decides nothing, so `critic` and `lead` are left out. */
 const BACKED_GOALS: readonly Goal[] = [

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import type { ChainView, RoundView } from '#shared/views/chain'
 import type { PeerView } from '#shared/views/network'
 import type { Status } from '#shared/views/status'
-import { FakeNetwork } from '../../testing/fakeBackend'
-import { afterCut, leaderToCut } from './familySteps'
-import { goalStep, nextStep, type GoalFacts } from './goals'
-import { GOALS } from './step'
+import { FakeNetwork } from '../../testing/fakeBackend.ts'
+import { afterCut, leaderToCut } from './familySteps.ts'
+import { goalStep, nextStep, type GoalFacts } from './goals.ts'
+import { GOALS } from './step.ts'
 
 const { status: base, agents } = new FakeNetwork(4).slices()
 const facts = (status: Partial<Status>, change: Partial<GoalFacts>): GoalFacts => ({

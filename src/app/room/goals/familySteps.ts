@@ -3,9 +3,9 @@ import type { Hex } from '#shared/hex'
 import type { ChainView, RoundView, SpaceRoundView } from '#shared/views/chain'
 import type { PeerView } from '#shared/views/network'
 import type { Status } from '#shared/views/status'
-import { leaderCutText as cutText, plotStepText as plotText } from '../../i18n/room/familySteps'
-import type { AgentNames } from '../../session/agentRoster'
-import type { Step, StepAction } from './step'
+import { leaderCutText as cutText, plotStepText as plotText } from '../../i18n/room/familySteps.ts'
+import type { AgentNames } from '../../session/agentRoster.ts'
+import type { Step, StepAction } from './step.ts'
 
 export interface FamilyFacts {
   status: Status

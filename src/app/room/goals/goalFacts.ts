@@ -1,10 +1,10 @@
-import type { Session } from '../../session/session.svelte'
-import { openClass } from '../../session/openClass.svelte'
-import { openAlliancesWith } from '../live/ownAlliances'
-import { companyOf } from '../live/bots.svelte'
-import type { GoalFacts } from './goals'
-import { leaderCut } from './leaderCut.svelte'
-import { reachedGoals } from './reachedGoals.svelte'
+import type { Session } from '../../session/session.svelte.ts'
+import { openClass } from '../../session/openClass.svelte.ts'
+import { openAlliancesWith } from '../live/ownAlliances.ts'
+import { companyOf } from '../live/bots.svelte.ts'
+import type { GoalFacts } from './goals.ts'
+import { leaderCut } from './leaderCut.svelte.ts'
+import { reachedGoals } from './reachedGoals.svelte.ts'
 
 /** An older win is no longer news, and the next goal takes its place. */
 const RECENT_WIN_BLOCKS = 90

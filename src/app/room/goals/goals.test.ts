@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { JudgedBlockView } from '#shared/social/persuasion'
 import type { Status } from '#shared/views/status'
-import { FakeNetwork } from '../../testing/fakeBackend'
-import { goalStep, nextStep, type GoalFacts } from './goals'
-import { GOALS, type Goal } from './step'
-import { goalsShownBy, loadGoals } from './reachedGoals.svelte'
+import { FakeNetwork } from '../../testing/fakeBackend.ts'
+import { goalStep, nextStep, type GoalFacts } from './goals.ts'
+import { GOALS, type Goal } from './step.ts'
+import { goalsShownBy, loadGoals } from './reachedGoals.svelte.ts'
 
 const { status: base, agents } = new FakeNetwork(4).slices()
 const critic = agents[0]!

@@ -1,7 +1,7 @@
 /** Cuts off a testnet's leader through the testnet's own partition, and keeps track of what follows. */
 import type { Hex } from '#shared/hex'
-import type { Session } from '../../session/session.svelte'
-import { afterCut, leaderToCut, type CutStage } from './familySteps'
+import type { Session } from '../../session/session.svelte.ts'
+import { afterCut, leaderToCut, type CutStage } from './familySteps.ts'
 
 const UNTRIED: CutStage = { kind: 'untried' }
 

@@ -1,12 +1,12 @@
 /** Notices the goals that the user reaches, and remembers them across reloads and rooms. */
 import { untrack } from 'svelte'
 import type { MemeView } from '#shared/social/memes'
-import { browserStorage, loadFields, loadJson, onStorageChange, saveJson } from '../../session/browserStorage'
-import type { NodeState } from '../../session/nodeState.svelte'
-import type { Session } from '../../session/session.svelte'
-import { blockMemes } from '../live/blockMemes.svelte'
-import { isVoting } from '../why/isVoting'
-import { GOALS, type Goal, type ReportedWin } from './step'
+import { browserStorage, loadFields, loadJson, onStorageChange, saveJson } from '../../session/browserStorage.ts'
+import type { NodeState } from '../../session/nodeState.svelte.ts'
+import type { Session } from '../../session/session.svelte.ts'
+import { blockMemes } from '../live/blockMemes.svelte.ts'
+import { isVoting } from '../why/isVoting.ts'
+import { GOALS, type Goal, type ReportedWin } from './step.ts'
 
 const STORAGE_KEY = 'quorumble.goals'
 const GUIDE_STORAGE_KEY = 'quorumble.guide'

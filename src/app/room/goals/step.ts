@@ -1,7 +1,7 @@
 /** The goals in their order, and the step that leads to one. */
 import type { Hex } from '#shared/hex'
 import type { DecisiveWin } from '#shared/social/persuasion'
-import type { BotsHost } from '../live/companyStep'
+import type { BotsHost } from '../live/companyStep.ts'
 
 export const GOALS = [
   'join',

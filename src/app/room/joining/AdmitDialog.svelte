@@ -1,17 +1,17 @@
 <script lang="ts">
   import { cleanPastedHex } from '#core/encoding/pastedText'
-  import { t } from '../../i18n'
-  import { transportText } from '../../i18n/node/transport'
-  import { roomText } from '../../i18n/room/roomRules'
-  import { useApp } from '../../session/appContext'
-  import { Submission } from '../transactions/submission.svelte'
+  import { t } from '../../i18n/index.ts'
+  import { transportText } from '../../i18n/node/transport.ts'
+  import { roomText } from '../../i18n/room/roomRules.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { Submission } from '../transactions/submission.svelte.ts'
   import TransactionFate from '../transactions/TransactionFate.svelte'
-  import { shortHash } from '../../i18n/format'
+  import { shortHash } from '../../i18n/format.ts'
   import Dialog from '../../ui/Dialog.svelte'
   import { onChainName } from '#core/text/displayName'
-  import { nameProblem, onChainNote } from '../../ui/nameFeedback'
+  import { nameProblem, onChainNote } from '../../ui/nameFeedback.ts'
   import NameInput from '../../ui/NameInput.svelte'
-  import { VERBATIM } from '../../ui/verbatim'
+  import { VERBATIM } from '../../ui/verbatim.ts'
 
   /**
    * Lets the authority of an invitation-only room admit a public key. Suggests the connected nodes

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { serverFolder } from '#shared/serverUrl'
-  import { exampleText } from '../../i18n/room/examples'
+  import { exampleText } from '../../i18n/room/examples.ts'
   import QrCode from '../../ui/QrCode.svelte'
-  import type { Example } from './examples'
+  import type { Example } from './examples.ts'
 
   /** Shows the address of an example application on a server, as a link and as a QR code. */
   let { example, server }: { example: Example; server: string | URL } = $props()

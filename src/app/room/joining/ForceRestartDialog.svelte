@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { t } from '../../i18n'
-  import { pauseText } from '../../i18n/class/pausedRoom'
-  import { useApp } from '../../session/appContext'
-  import { presentAndMissing, isQuorumLost } from './governance'
-  import { isSilentAuthority } from '../../session/silentAuthority'
+  import { t } from '../../i18n/index.ts'
+  import { pauseText } from '../../i18n/class/pausedRoom.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { presentAndMissing, isQuorumLost } from './governance.ts'
+  import { isSilentAuthority } from '../../session/silentAuthority.ts'
   import Dialog from '../../ui/Dialog.svelte'
 
   /** Lets the authority force a restart of a stalled room, after stating the risk. */

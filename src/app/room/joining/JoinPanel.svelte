@@ -1,17 +1,17 @@
 <script lang="ts">
-  import { t } from '../../i18n'
-  import { useApp } from '../../session/appContext'
-  import { buildDiagnosticReport } from '../../session/diagnosticReport'
-  import { KEY_RUNS_ELSEWHERE, type StartStep } from '../../session/node/tabNode.svelte'
+  import { t } from '../../i18n/index.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { buildDiagnosticReport } from '../../session/diagnosticReport.ts'
+  import { KEY_RUNS_ELSEWHERE, type StartStep } from '../../session/node/tabNode.svelte.ts'
   import CopyButton from '../../ui/CopyButton.svelte'
-  import { onChainNote } from '../../ui/nameFeedback'
+  import { onChainNote } from '../../ui/nameFeedback.ts'
   import NameInput from '../../ui/NameInput.svelte'
-  import { expectsClass } from '../../session/openClass.svelte'
-  import { whenLoaded } from '../../session/lazyLoading'
-  import { chosenName, joinUnderChosenName, selectSuggestion } from './chosenName.svelte'
+  import { expectsClass } from '../../session/openClass.svelte.ts'
+  import { whenLoaded } from '../../session/lazyLoading.ts'
+  import { chosenName, joinUnderChosenName, selectSuggestion } from './chosenName.svelte.ts'
   import ServerWait from './ServerWait.svelte'
   import WithheldName from './WithheldName.svelte'
-  import { useOtherParts } from '../otherParts'
+  import { useOtherParts } from '../otherParts.ts'
 
   /**
    * Starts this tab's node. It asks for a name, then shows the start-up steps, and then the error

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { t } from '../../i18n'
-  import { keyLockText as text } from '../../i18n/node/keyLock'
-  import { useApp } from '../../session/appContext'
+  import { t } from '../../i18n/index.ts'
+  import { keyLockText as text } from '../../i18n/node/keyLock.ts'
+  import { useApp } from '../../session/appContext.ts'
 
   /** Explains that the node has stopped because another one runs its key. */
   const { tab } = useApp().session

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { nodeText } from '../../i18n/node/node'
-  import { useApp } from '../../session/appContext'
+  import { nodeText } from '../../i18n/node/node.ts'
+  import { useApp } from '../../session/appContext.ts'
   import ImportKeyDialog from '../node/ImportKeyDialog.svelte'
 
   /** Lets the user choose between a saved key and a new agent, after the browser has lost the stored key. */

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { ConflictRule } from '#shared/views/room'
-  import { t } from '../../i18n'
-  import { nodeText } from '../../i18n/node/node'
-  import { useApp } from '../../session/appContext'
-  import { createNewNetwork } from '../../session/node/replaceNode'
+  import { t } from '../../i18n/index.ts'
+  import { nodeText } from '../../i18n/node/node.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { createNewNetwork } from '../../session/node/replaceNode.ts'
   import ConflictRuleChoice from '../../ui/ConflictRuleChoice.svelte'
   import Dialog from '../../ui/Dialog.svelte'
 

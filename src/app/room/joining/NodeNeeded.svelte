@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { useApp } from '../../session/appContext'
+  import { useApp } from '../../session/appContext.ts'
   import JoinPanel from './JoinPanel.svelte'
 
   /**

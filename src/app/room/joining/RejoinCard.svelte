@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { returningText as r } from '../../i18n/room/rejoin'
-  import type { LoadFailureCause } from '../../session/loadFailure'
-  import { useApp } from '../../session/appContext'
-  import { saveFile } from '../../ui/saveFile'
-  import { getNamedRoom } from '../../session/namedRoom.svelte'
-  import { useOtherParts } from '../otherParts'
+  import { returningText as r } from '../../i18n/room/rejoin.ts'
+  import type { LoadFailureCause } from '../../session/loadFailure.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { saveFile } from '../../ui/saveFile.ts'
+  import { getNamedRoom } from '../../session/namedRoom.svelte.ts'
+  import { useOtherParts } from '../otherParts.ts'
 
   /**
    * Shown when this tab's chain, room or app version is out of date, its node is silent, or the app

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { resubmissionText as text } from '../../i18n/room/resubmission'
-  import { useApp } from '../../session/appContext'
+  import { resubmissionText as text } from '../../i18n/room/resubmission.ts'
+  import { useApp } from '../../session/appContext.ts'
 
   /**
    * Shows the progress and outcome of resending the user's transfers after this node discarded its

@@ -1,14 +1,14 @@
 <script lang="ts">
-  import { checkpointText } from '../../i18n/node/checkpoint'
-  import { joinText } from '../../i18n/room/joinRoom'
-  import { dropNameIfInUse } from '../../session/inheritedName'
-  import { useApp } from '../../session/appContext'
-  import { roomHref, type Route } from '../../session/navigation/routes'
-  import { chosenName, joinUnderChosenName, nameToJoinUnder, selectSuggestion } from './chosenName.svelte'
-  import { shortHash } from '../../i18n/format'
+  import { checkpointText } from '../../i18n/node/checkpoint.ts'
+  import { joinText } from '../../i18n/room/joinRoom.ts'
+  import { dropNameIfInUse } from '../../session/inheritedName.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { roomHref, type Route } from '../../session/navigation/routes.ts'
+  import { chosenName, joinUnderChosenName, nameToJoinUnder, selectSuggestion } from './chosenName.svelte.ts'
+  import { shortHash } from '../../i18n/format.ts'
   import JoinPanel from './JoinPanel.svelte'
   import WithheldName from './WithheldName.svelte'
-  import { onChainNote } from '../../ui/nameFeedback'
+  import { onChainNote } from '../../ui/nameFeedback.ts'
   import NameInput from '../../ui/NameInput.svelte'
 
   /**

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { t as shellText } from '../../i18n'
-  import { serverWaitText as t } from '../../i18n/shell/serverWait'
-  import type { ServerProblem } from '../../session/bootstrap'
-  import { useApp } from '../../session/appContext'
+  import { t as shellText } from '../../i18n/index.ts'
+  import { serverWaitText as t } from '../../i18n/shell/serverWait.ts'
+  import type { ServerProblem } from '../../session/bootstrap.ts'
+  import { useApp } from '../../session/appContext.ts'
 
   /** Explains why a starting tab is waiting for its server, and lets the user stop waiting. */
   const { problem }: { problem: ServerProblem } = $props()

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { t } from '../../i18n'
-  import { keyLockText as k } from '../../i18n/node/keyLock'
-  import { useApp } from '../../session/appContext'
+  import { t } from '../../i18n/index.ts'
+  import { keyLockText as k } from '../../i18n/node/keyLock.ts'
+  import { useApp } from '../../session/appContext.ts'
   import Dialog from '../../ui/Dialog.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
-  import { avatarNamed } from '../../session/avatars/avatars'
+  import { avatarNamed } from '../../session/avatars/avatars.ts'
 
   /**
    * Asks for the passphrase when the node's key is locked at start-up. It reports a wrong

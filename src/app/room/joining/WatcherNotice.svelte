@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { keyLockText as text } from '../../i18n/node/keyLock'
-  import { useApp } from '../../session/appContext'
+  import { keyLockText as text } from '../../i18n/node/keyLock.ts'
+  import { useApp } from '../../session/appContext.ts'
 
   /** Says that this tab shows the room without an agent, and leads back to the stored key. */
   const { tab } = useApp().session

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { t } from '../../i18n'
-  import { useApp } from '../../session/appContext'
-  import { chosenName, restoreSuggestion } from './chosenName.svelte'
+  import { t } from '../../i18n/index.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { chosenName, restoreSuggestion } from './chosenName.svelte.ts'
 
   /** Says why a public form has not sent its name. It belongs inside that form, which its button submits. */
   const { clock } = useApp()

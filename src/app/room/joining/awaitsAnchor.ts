@@ -1,7 +1,7 @@
 /** Tells whether finality waits for the room's anchor, from what the node and the page know together. */
 import type { Status } from '#shared/views/status'
-import type { LinkProblem } from '../connection/diagnoseServerLink'
-import type { ServerLink } from '../connection/serverLink.svelte'
+import type { LinkProblem } from '../connection/diagnoseServerLink.ts'
+import type { ServerLink } from '../connection/serverLink.svelte.ts'
 
 /** The problems that a stopped server also causes. */
 const STOPPED_SERVER_PROBLEMS = new Set<ServerLink['problem']>([

@@ -1,13 +1,13 @@
 /** Holds the name under which the user is about to join. Every form that joins a room edits it. */
 import { onChainName } from '#core/text/displayName'
-import { declaredServer } from '../../session/declaredServer'
-import { rememberDisplayName } from '../../session/displayName'
-import type { ClassPresence } from '../../session/environment'
-import { openClass } from '../../session/openClass.svelte'
-import type { Session } from '../../session/session.svelte'
-import type { Room } from '../../session/settings.svelte'
-import { nameProblem } from '../../ui/nameFeedback'
-import { suggestName } from './suggestName'
+import { declaredServer } from '../../session/declaredServer.ts'
+import { rememberDisplayName } from '../../session/displayName.ts'
+import type { ClassPresence } from '../../session/environment.ts'
+import { openClass } from '../../session/openClass.svelte.ts'
+import type { Session } from '../../session/session.svelte.ts'
+import type { Room } from '../../session/settings.svelte.ts'
+import { nameProblem } from '../../ui/nameFeedback.ts'
+import { suggestName } from './suggestName.ts'
 
 const suggestion = suggestName(crypto.getRandomValues(new Uint32Array(1))[0]!)
 export const chosenName = $state({

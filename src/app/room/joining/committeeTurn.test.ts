@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { CommitteeTurnView } from '#shared/views/status'
-import { describeTurn } from './committeeTurn'
+import { describeTurn } from './committeeTurn.ts'
 
 const describeAt = (turn: CommitteeTurnView | null, blockIntervalMs = 2000, stalledSince: number | null = null) =>
   describeTurn({

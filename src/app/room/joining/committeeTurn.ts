@@ -1,6 +1,6 @@
 /** Says when this node votes in a room that has more members than seats (R20). */
 import type { Status } from '#shared/views/status'
-import { committeeText as text } from '../../i18n/node/committee'
+import { committeeText as text } from '../../i18n/node/committee.ts'
 
 export interface TurnDescription {
   isSeated: boolean

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { FIRST_VERSION } from '#core/state/version'
-import { examplesFor } from './examples'
+import { examplesFor } from './examples.ts'
 
 it('offers the examples only in a room that has channels', () => {
   expect(examplesFor(FIRST_VERSION.channels - 1)).toEqual([])

@@ -1,5 +1,5 @@
 /** The example applications in public/examples, which a server offers beside the page. */
-import { exampleText } from '../../i18n/room/examples'
+import { exampleText } from '../../i18n/room/examples.ts'
 
 /** The page may not import the core's constant, so a test compares the two. */
 export const CHANNEL_RULES = 9

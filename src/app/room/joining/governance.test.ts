@@ -7,7 +7,7 @@ import {
   scheduledHeight,
   estimateSlowdown,
   whoCanRecover
-} from './governance'
+} from './governance.ts'
 
 const rules = { family: 'chaos', mode: 'rotation' }
 const sent = { rules, atHeight: 20 }

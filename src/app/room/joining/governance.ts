@@ -5,7 +5,7 @@
 import type { AgentView } from '#shared/views/agents'
 import type { FamilyRules, RoomRules } from '#shared/views/room'
 import type { Status } from '#shared/views/status'
-import { sameRules } from '../../ui/familyText'
+import { sameRules } from '../../ui/familyText.ts'
 
 /** A change of consensus family that has been submitted to the network. */
 export interface SentChange {

@@ -3,7 +3,7 @@
  * that the server listed, and the relays in the link that this tab joined through.
  */
 import type { NodeInfoView } from '#shared/views/diagnostics'
-import { MAX_ROOM_RELAYS } from '../../session/navigation/routes'
+import { MAX_ROOM_RELAYS } from '../../session/navigation/routes.ts'
 
 /**
  * @returns at most MAX_ROOM_RELAYS distinct multiaddrs, with connected relays first and failed

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { FakeNetwork } from '../../testing/fakeBackend'
-import { missingInPause } from './pauseDetection'
+import { FakeNetwork } from '../../testing/fakeBackend.ts'
+import { missingInPause } from './pauseDetection.ts'
 
 const { agents, status } = new FakeNetwork(5).slices()
 const partlyOnline = agents.map((agent, i) => ({ ...agent, online: i < 3 }))

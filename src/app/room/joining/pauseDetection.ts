@@ -1,8 +1,8 @@
 /** Detects whether the room is paused, from this node's point of view. */
 import type { AgentView } from '#shared/views/agents'
 import type { Status } from '#shared/views/status'
-import { hearsNoVotes } from './committeeTurn'
-import { presentAndMissing } from './governance'
+import { hearsNoVotes } from './committeeTurn.ts'
+import { presentAndMissing } from './governance.ts'
 
 /**
  * How late a block must be before a light node or a follower concludes that the room is paused. An automatic

@@ -8,7 +8,7 @@ import { FIRST_VERSION, RULES_VERSION } from '#core/state/version'
 import { signerAt, TEST_TIME } from '#core/testing/network'
 import { TestCluster } from '#node/testing/testCluster'
 import { roomOf, roomTerms, roundView } from '#node/views/nodeViews'
-import { estimateSlowdown } from './governance'
+import { estimateSlowdown } from './governance.ts'
 
 /**
  * The delay between proposer ranks. A long delay keeps the message count low over days of simulated

@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { MemeView } from '#shared/social/memes'
-  import { activityText as text } from '../../i18n/room/live'
-  import { useApp } from '../../session/appContext'
-  import { memeHref } from '../../session/navigation/routes'
+  import { activityText as text } from '../../i18n/room/live.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { memeHref } from '../../session/navigation/routes.ts'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import LazyMemeImage from '../memes/LazyMemeImage.svelte'
-  import { makerOf } from '../transactions/makerOf'
+  import { makerOf } from '../transactions/makerOf.ts'
 
   /** A meme in the activity list, with its latest reactions. Its picture opens the meme's page. */
   let { meme }: { meme: MemeView } = $props()

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { t } from '../../i18n'
-  import { storyText } from '../../i18n/room/roomStory'
-  import { useApp } from '../../session/appContext'
-  import { settleCrossedOffers } from '../alliances/crossedOffers.svelte'
+  import { t } from '../../i18n/index.ts'
+  import { storyText } from '../../i18n/room/roomStory.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { settleCrossedOffers } from '../alliances/crossedOffers.svelte.ts'
   import RingLayer from './RingLayer.svelte'
-  import { RING_CROWD_THRESHOLD, type RingGeometry } from './ringLayout'
-  import { ringTies, type Tie } from './ringTies'
+  import { RING_CROWD_THRESHOLD, type RingGeometry } from './ringLayout.ts'
+  import { ringTies, type Tie } from './ringTies.ts'
 
   /** Draws alliances, open offers and recent breaks as lines between the members on the ring. */
   let { geometry }: { geometry: RingGeometry } = $props()

@@ -1,6 +1,6 @@
 <script lang="ts">
   import LazyMemeImage from '../memes/LazyMemeImage.svelte'
-  import { blockMemes } from './blockMemes.svelte'
+  import { blockMemes } from './blockMemes.svelte.ts'
 
   /** Shows the meme that a block carries, on top of its proposer's avatar. */
   let { height }: { height: number } = $props()

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { CastMember } from '#shared/social/bots'
   import type { Hex } from '#shared/hex'
-  import { persuasionText } from '../../i18n/social/persuasion'
-  import { storyText } from '../../i18n/room/roomStory'
-  import { useApp } from '../../session/appContext'
+  import { persuasionText } from '../../i18n/social/persuasion.ts'
+  import { storyText } from '../../i18n/room/roomStory.ts'
+  import { useApp } from '../../session/appContext.ts'
 
   /** Introduces a bot: its character, what it likes, and how it feels about the user now. */
   let { publicKey, bot }: { publicKey: Hex; bot: CastMember } = $props()

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { messageOf } from '#shared/text/errorMessage'
-  import { chaosRoomText as text } from '../../i18n/room/company'
-  import { useApp } from '../../session/appContext'
-  import { hasBacking } from '../backing/hasBacking'
-  import { openClass } from '../../session/openClass.svelte'
-  import { useOtherParts } from '../otherParts'
+  import { chaosRoomText as text } from '../../i18n/room/company.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { hasBacking } from '../backing/hasBacking.ts'
+  import { openClass } from '../../session/openClass.svelte.ts'
+  import { useOtherParts } from '../otherParts.ts'
 
   /**
    * Moves this tab to a chaos testnet with bots. It is not offered there, in a room with backing, or during a class.

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { useApp } from '../../session/appContext'
-  import { goalFacts } from '../goals/goalFacts'
-  import { goalStep } from '../goals/goals'
+  import { useApp } from '../../session/appContext.ts'
+  import { goalFacts } from '../goals/goalFacts.ts'
+  import { goalStep } from '../goals/goals.ts'
   import StepButton from '../goals/StepButton.svelte'
-  import { botsRequest } from './bots.svelte'
+  import { botsRequest } from './bots.svelte.ts'
 
   /** Offers bots on a screen other than Live while the room is too small, and reports their arrival. */
   const { session } = useApp()

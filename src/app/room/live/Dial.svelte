@@ -1,6 +1,6 @@
 <script lang="ts">
   import RingLayer from './RingLayer.svelte'
-  import { dialRadius, MIN_RADIUS_FOR_TICKS } from './ringLayout'
+  import { dialRadius, MIN_RADIUS_FOR_TICKS } from './ringLayout.ts'
 
   /** The clock face and its hand, which shows the elapsed fraction of the block interval. */
   let { radius, size, share }: { radius: number; size: number; share: number } = $props()

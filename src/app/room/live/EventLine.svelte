@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { activityText } from '../../i18n/room/live'
+  import { activityText } from '../../i18n/room/live.ts'
   import type { EventView } from '#shared/views/events'
-  import { blockHref } from '../../session/navigation/routes'
-  import { iconOf, linkParts, sentenceOf } from './feedEvents'
+  import { blockHref } from '../../session/navigation/routes.ts'
+  import { iconOf, linkParts, sentenceOf } from './feedEvents.ts'
 
   /** One event as a sentence, with its symbol and a link to its block. */
   let { event }: { event: EventView } = $props()

@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Hex } from '#shared/hex'
   import type { BlockView } from '#shared/views/chain'
-  import { t } from '../../i18n'
-  import { useApp } from '../../session/appContext'
+  import { t } from '../../i18n/index.ts'
+  import { useApp } from '../../session/appContext.ts'
   import NoBreakText from '../../ui/NoBreakText.svelte'
   import WhyButton from '../why/WhyButton.svelte'
-  import { headlineBlock, headlineText } from './headlineText'
-  import { proposerLabel } from './stripBlocks'
+  import { headlineBlock, headlineText } from './headlineText.ts'
+  import { proposerLabel } from './stripBlocks.ts'
 
   /**
    * Says how the latest block fared. In a room this is the screen's heading. `describe` may give

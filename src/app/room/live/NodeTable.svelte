@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { t } from '../../i18n'
-  import { transportText } from '../../i18n/node/transport'
-  import { stateText, type RingNode } from './ringLayout'
+  import { t } from '../../i18n/index.ts'
+  import { transportText } from '../../i18n/node/transport.ts'
+  import { stateText, type RingNode } from './ringLayout.ts'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import AgentSearch from '../../ui/AgentSearch.svelte'
   import Dialog from '../../ui/Dialog.svelte'

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { otherWaysText as text } from '../../i18n/room/otherWays'
-  import { useOtherParts } from '../otherParts'
-  import { TAB_HREFS } from '../../session/navigation/sections'
-  import { whenLoaded } from '../../session/lazyLoading'
+  import { otherWaysText as text } from '../../i18n/room/otherWays.ts'
+  import { useOtherParts } from '../otherParts.ts'
+  import { TAB_HREFS } from '../../session/navigation/sections.ts'
+  import { whenLoaded } from '../../session/lazyLoading.ts'
 
   /** The front page's ways into the rest of the page, for a visitor who has not come to play. A student's come first. */
   const { continueCourse, goToClassForm } = useOtherParts()

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Hex } from '#shared/hex'
-  import { persuasionText as text } from '../../i18n/social/persuasion'
-  import { useApp } from '../../session/appContext'
-  import { waitForOwnBlock } from '../joining/committeeTurn'
+  import { persuasionText as text } from '../../i18n/social/persuasion.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { waitForOwnBlock } from '../joining/committeeTurn.ts'
   import StanceIcon from './StanceIcon.svelte'
-  import { hasOpinions, stanceLines } from './turnSummary'
+  import { hasOpinions, stanceLines } from './turnSummary.ts'
 
   /** Heads the activity list where validators judge blocks, and says how they took the user's last one. */
   const { session } = useApp()

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { PollView } from '#shared/social/alliances'
-  import { pollText as text } from '../../i18n/social/poll'
-  import { useApp } from '../../session/appContext'
-  import { Submission } from '../transactions/submission.svelte'
+  import { pollText as text } from '../../i18n/social/poll.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { Submission } from '../transactions/submission.svelte.ts'
   import SubmissionStatus from '../transactions/SubmissionStatus.svelte'
   import Bar from '../../ui/Bar.svelte'
 

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { pollText as text } from '../../i18n/social/poll'
-  import { useApp } from '../../session/appContext'
+  import { pollText as text } from '../../i18n/social/poll.ts'
+  import { useApp } from '../../session/appContext.ts'
   import Dialog from '../../ui/Dialog.svelte'
-  import { Submission } from '../transactions/submission.svelte'
+  import { Submission } from '../transactions/submission.svelte.ts'
   import SubmissionStatus from '../transactions/SubmissionStatus.svelte'
 
   /** Starts a poll. It stays open until the question is final, so that one that fails can be sent again. */

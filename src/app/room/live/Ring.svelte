@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte'
-  import { t } from '../../i18n'
-  import { useApp } from '../../session/appContext'
-  import { familyText } from '../../ui/familyText'
-  import { countdown } from '../../i18n/format'
+  import { t } from '../../i18n/index.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { familyText } from '../../ui/familyText.ts'
+  import { countdown } from '../../i18n/format.ts'
   import {
     RING_CROWD_THRESHOLD,
     MAX_RING_NODES,
@@ -14,15 +14,15 @@
     type RingGeometry,
     type RingPosition,
     type RingNode
-  } from './ringLayout'
-  import type { RingPlacement } from './ringPlacement.svelte'
-  import { decidedHead } from '../chain/winnerStory'
-  import { hasCountdown } from './roomProgress'
-  import { speechBubbles } from './feedEvents'
-  import { readFollowerDial, RAPID_INTERVAL_MS, readDial } from './dialReading'
-  import { glide, batchChange, scheduleChange } from '../../session/motion'
-  import type { NodeState } from '../../session/nodeState.svelte'
-  import { ElementVisibility } from '../../ui/elementVisibility.svelte'
+  } from './ringLayout.ts'
+  import type { RingPlacement } from './ringPlacement.svelte.ts'
+  import { decidedHead } from '../chain/winnerStory.ts'
+  import { hasCountdown } from './roomProgress.ts'
+  import { speechBubbles } from './feedEvents.ts'
+  import { readFollowerDial, RAPID_INTERVAL_MS, readDial } from './dialReading.ts'
+  import { glide, batchChange, scheduleChange } from '../../session/motion.ts'
+  import type { NodeState } from '../../session/nodeState.svelte.ts'
+  import { ElementVisibility } from '../../ui/elementVisibility.svelte.ts'
   import Dial from './Dial.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import VoteDots from './VoteDots.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { dialRadius } from './ringLayout'
+  import { dialRadius } from './ringLayout.ts'
 
   /**
    * A drawing that lies over the ring, with its origin at the centre. Without a `label`, screen readers skip it.

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { useApp } from '../../session/appContext'
+  import { useApp } from '../../session/appContext.ts'
   import RingLayer from './RingLayer.svelte'
-  import { dialRadius, type RingGeometry } from './ringLayout'
+  import { dialRadius, type RingGeometry } from './ringLayout.ts'
 
   /**
    * Draws a line to the clock from each member of the committee that signed the newest final block. A

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Hex } from '#shared/hex'
-  import { persuasionText } from '../../i18n/social/persuasion'
-  import { useApp } from '../../session/appContext'
+  import { persuasionText } from '../../i18n/social/persuasion.ts'
+  import { useApp } from '../../session/appContext.ts'
   import StanceIcon from './StanceIcon.svelte'
 
   /**

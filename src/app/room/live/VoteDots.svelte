@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Hex } from '#shared/hex'
   import type { MessagePulse } from '#shared/views/network'
-  import type { RingPosition } from './ringLayout'
-  import { glide } from '../../session/motion'
-  import type { NodeState } from '../../session/nodeState.svelte'
+  import type { RingPosition } from './ringLayout.ts'
+  import { glide } from '../../session/motion.ts'
+  import type { NodeState } from '../../session/nodeState.svelte.ts'
 
   /**
    * Animates each vote as a dot that moves to the centre of the ring, where the count is shown as

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { t } from '../../i18n'
-  import { committeeText as text } from '../../i18n/node/committee'
-  import { useApp } from '../../session/appContext'
+  import { t } from '../../i18n/index.ts'
+  import { committeeText as text } from '../../i18n/node/committee.ts'
+  import { useApp } from '../../session/appContext.ts'
   import Avatar from '../../ui/avatars/Avatar.svelte'
-  import { describeTurn } from '../joining/committeeTurn'
+  import { describeTurn } from '../joining/committeeTurn.ts'
 
   /**
    * Shows the members without a seat as a queue of dots, with the user's place in it. `onpick` opens

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { activityRows, MAX_ACTIVITY_ROWS, type ActivityFilter } from './activityRows'
+import { activityRows, MAX_ACTIVITY_ROWS, type ActivityFilter } from './activityRows.ts'
 
 const NOTHING = { events: [], memes: [], transactions: [], receipts: [], poll: null, me: 'me', toldHeights: [] }
 const events = (overrides: object[]) =>

@@ -3,7 +3,7 @@ import type { PollView } from '#shared/social/alliances'
 import type { OwnTransaction } from '#shared/chain/lookups'
 import type { MemeView } from '#shared/social/memes'
 import type { EventView } from '#shared/views/events'
-import type { ReceiptView } from '../../session/receipt'
+import type { ReceiptView } from '../../session/receipt.ts'
 
 export type ActivityFilter = 'all' | 'mine'
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Status } from '#shared/views/status'
-import { FakeNetwork } from '../../testing/fakeBackend'
-import { voteText } from '../node/voteText'
-import { companyStep, botsHost, REQUEST_BLOCKS } from './companyStep'
+import { FakeNetwork } from '../../testing/fakeBackend.ts'
+import { voteText } from '../node/voteText.ts'
+import { companyStep, botsHost, REQUEST_BLOCKS } from './companyStep.ts'
 
 const { agents, status: base } = new FakeNetwork(5).slices()
 /** The user's agent is the second. */

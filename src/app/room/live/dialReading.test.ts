@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readFollowerDial, RAPID_INTERVAL_MS, readDial, nextBlockDueAt } from './dialReading'
+import { readFollowerDial, RAPID_INTERVAL_MS, readDial, nextBlockDueAt } from './dialReading.ts'
 
 /**
  * Returns every value that the countdown dial shows during one block interval. It simulates a timer

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import type { AgentView } from '#shared/views/agents'
 import type { Status } from '#shared/views/status'
-import { conditionOf, type ConditionInput } from '../nodeCondition'
-import { FakeNetwork } from '../../testing/fakeBackend'
-import { nextStep } from '../goals/goals'
-import { voteText } from '../node/voteText'
-import { explainRoom } from '../why/explainRoom'
-import { companyStep } from './companyStep'
-import { isHall, liveNodes, stateText } from './ringLayout'
-import { RingPlacement } from './ringPlacement.svelte'
+import { conditionOf, type ConditionInput } from '../nodeCondition.ts'
+import { FakeNetwork } from '../../testing/fakeBackend.ts'
+import { nextStep } from '../goals/goals.ts'
+import { voteText } from '../node/voteText.ts'
+import { explainRoom } from '../why/explainRoom.ts'
+import { companyStep } from './companyStep.ts'
+import { isHall, liveNodes, stateText } from './ringLayout.ts'
+import { RingPlacement } from './ringPlacement.svelte.ts'
 
 const agents = Array.from({ length: 1300 }, (_, i) => ({
   publicKey: `key ${i}`,

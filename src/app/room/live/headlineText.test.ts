@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { BlockView, Candidate, ChainView } from '#shared/views/chain'
-import { headlineBlock, headlineText } from './headlineText'
+import { headlineBlock, headlineText } from './headlineText.ts'
 
 const block = { height: 7, proposer: 'moth', proposerName: 'Moth', status: 'final', rank: 1 } as BlockView
 const headline = (change: Partial<BlockView>, me: string | null = 'me', ranking: Partial<Candidate>[] = []) =>

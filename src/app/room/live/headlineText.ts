@@ -1,8 +1,8 @@
 /** Builds the Live screen's headline, which says in one sentence how the latest block fared. */
 import type { BlockView, Candidate, ChainView } from '#shared/views/chain'
 import type { Status } from '#shared/views/status'
-import { t } from '../../i18n'
-import { decidedHead } from '../chain/winnerStory'
+import { t } from '../../i18n/index.ts'
+import { decidedHead } from '../chain/winnerStory.ts'
 
 const text = t.headline
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { AgentView } from '#shared/views/agents'
 import type { ValidatorSlotView, Status } from '#shared/views/status'
-import { voteOutlook } from './newcomerProgress'
+import { voteOutlook } from './newcomerProgress.ts'
 
 const SELF = 'ab'.repeat(32)
 const me = { publicKey: SELF, status: 'active' } as AgentView

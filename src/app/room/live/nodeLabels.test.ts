@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
-import { t } from '../../i18n'
-import { explainRanking } from '../../i18n/room/rankingExplanations'
-import { NodeState } from '../../session/nodeState.svelte'
-import { FakeNetwork } from '../../testing/fakeBackend'
-import { familyText } from '../../ui/familyText'
-import { shouldAnnounce } from './feedEvents'
-import { liveNodes } from './ringLayout'
-import { proposerLabel } from './stripBlocks'
+import { t } from '../../i18n/index.ts'
+import { explainRanking } from '../../i18n/room/rankingExplanations.ts'
+import { NodeState } from '../../session/nodeState.svelte.ts'
+import { FakeNetwork } from '../../testing/fakeBackend.ts'
+import { familyText } from '../../ui/familyText.ts'
+import { shouldAnnounce } from './feedEvents.ts'
+import { liveNodes } from './ringLayout.ts'
+import { proposerLabel } from './stripBlocks.ts'
 
 const { agents, peers, status } = new FakeNetwork(5).slices()
 const server = agents[0]!.publicKey

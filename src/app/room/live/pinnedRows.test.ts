@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { MAX_ENDED_ROWS, pinnedRows, type PinnedRow } from './pinnedRows'
+import { MAX_ENDED_ROWS, pinnedRows, type PinnedRow } from './pinnedRows.ts'
 
 /** Returns a function that takes the open offers, newest first, and lists the rows. Ended ones are in brackets. */
 function list() {

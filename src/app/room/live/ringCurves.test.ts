@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { loanLines } from '../backing/loanLines'
-import { lineBetween, pointsOf } from './ringCurves'
-import { dialRadius, ringAngles, ringPosition } from './ringLayout'
-import { ringTies } from './ringTies'
+import { loanLines } from '../backing/loanLines.ts'
+import { lineBetween, pointsOf } from './ringCurves.ts'
+import { dialRadius, ringAngles, ringPosition } from './ringLayout.ts'
+import { ringTies } from './ringTies.ts'
 
 const ring = (count: number, radius: number, stretch: number) => ({
   positions: new Map(

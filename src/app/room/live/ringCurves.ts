@@ -1,5 +1,5 @@
 /** Routes a line between two nodes of the ring, clear of the rim and of the clock. Lengths are in pixels. */
-import { dialRadius, type RingPosition } from './ringLayout'
+import { dialRadius, type RingPosition } from './ringLayout.ts'
 
 /** A quadratic curve, relative to the centre of the ring. It leaves each end in the direction of `via`. */
 export interface Curve {

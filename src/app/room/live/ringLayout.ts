@@ -4,10 +4,10 @@ import type { AgentView } from '#shared/views/agents'
 import type { PeerView, Transport } from '#shared/views/network'
 import type { Status } from '#shared/views/status'
 import type { SimNodeView } from '#shared/api'
-import { t } from '../../i18n'
-import { isCutOff } from '../nodeCondition'
-import { nameInClass } from '../../session/openClass.svelte'
-import { hearsNoVotes } from '../joining/committeeTurn'
+import { t } from '../../i18n/index.ts'
+import { isCutOff } from '../nodeCondition.ts'
+import { nameInClass } from '../../session/openClass.svelte.ts'
+import { hearsNoVotes } from '../joining/committeeTurn.ts'
 
 export interface RingNode {
   publicKey: Hex

@@ -1,6 +1,6 @@
 /** Places the nodes of a live room, which come and go and have names of any length. */
 import { on } from 'svelte/events'
-import { dialRadius, OCCUPIED_RADIANS, ringAngles, type RingNode, type RingPosition } from './ringLayout'
+import { dialRadius, OCCUPIED_RADIANS, ringAngles, type RingNode, type RingPosition } from './ringLayout.ts'
 
 /** How far below its node's centre a label begins and ends, in pixels, with both of its lines. */
 const LABEL_PX = { top: 24, bottom: 68 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { ringAngles } from './ringLayout'
-import { RingPlacement } from './ringPlacement.svelte'
+import { ringAngles } from './ringLayout.ts'
+import { RingPlacement } from './ringPlacement.svelte.ts'
 
 const MIN_STEP = 0.3
 const nodes = (names: string) => names.split('').map(publicKey => ({ publicKey }))

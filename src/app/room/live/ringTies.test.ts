@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { ringAngles, ringPosition } from './ringLayout'
-import { ringTies } from './ringTies'
+import { ringAngles, ringPosition } from './ringLayout.ts'
+import { ringTies } from './ringTies.ts'
 
 const RADIUS = 200
 const ring = (count: number) => ({

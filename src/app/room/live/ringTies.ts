@@ -2,8 +2,8 @@
 import type { AllianceView } from '#shared/social/alliances'
 import type { Hex } from '#shared/hex'
 import type { EventView } from '#shared/views/events'
-import { isCoveredBy, lineBetween, pointsOf, type Curve } from './ringCurves'
-import { RING_CROWD_THRESHOLD, type RingGeometry, type RingPosition } from './ringLayout'
+import { isCoveredBy, lineBetween, pointsOf, type Curve } from './ringCurves.ts'
+import { RING_CROWD_THRESHOLD, type RingGeometry, type RingPosition } from './ringLayout.ts'
 
 export interface Tie {
   id: Hex

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { hasCountdown, isFinalising } from './roomProgress'
+import { hasCountdown, isFinalising } from './roomProgress.ts'
 
 const RUNNING = { role: 'full', paused: null, stalledSince: null } as const
 const STALLED = { ...RUNNING, stalledSince: 1000 }

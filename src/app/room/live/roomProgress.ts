@@ -1,6 +1,6 @@
 /** Tells whether the room is making progress, so that the status bar and the clock promise none while it is not. */
 import type { Status } from '#shared/views/status'
-import { hearsNoVotes } from '../joining/committeeTurn'
+import { hearsNoVotes } from '../joining/committeeTurn.ts'
 
 type Progress = Pick<Status, 'paused' | 'stalledSince' | 'role' | 'isFollowing'>
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { newestBlocks } from './stripBlocks'
+import { newestBlocks } from './stripBlocks.ts'
 
 /**
  * In `blocks`, `2b<1a` is the second-ranked block at height 2, whose parent is the first-ranked

@@ -1,8 +1,8 @@
 /** Selects the blocks for the block strip on the Live screen. */
 import type { BlockView, ChainView } from '#shared/views/chain'
-import { t } from '../../i18n'
-import type { NodeState } from '../../session/nodeState.svelte'
-import { nameInClass } from '../../session/openClass.svelte'
+import { t } from '../../i18n/index.ts'
+import type { NodeState } from '../../session/nodeState.svelte.ts'
+import { nameInClass } from '../../session/openClass.svelte.ts'
 
 /** Names a block's proposer. A light node knows its server some seconds before it learns any names. */
 export const proposerLabel = (view: Pick<NodeState, 'names' | 'servers'>, block: BlockView): string =>

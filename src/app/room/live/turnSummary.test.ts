@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Objection, StanceView, Sway } from '#shared/social/persuasion'
-import { persuasionText } from '../../i18n/social/persuasion'
-import { adviceFor, stanceLines } from './turnSummary'
+import { persuasionText } from '../../i18n/social/persuasion.ts'
+import { adviceFor, stanceLines } from './turnSummary.ts'
 
 const stance = (judge: string, objection: Objection | null, delayMs = 0, ...swayedBy: Sway[]): StanceView => ({
   judge,

@@ -2,11 +2,11 @@
 import type { JudgedBlockView, Objection, StanceView } from '#shared/social/persuasion'
 import type { Hex } from '#shared/hex'
 import type { Status } from '#shared/views/status'
-import { t } from '../../i18n'
-import { goalText } from '../../i18n/room/goals'
-import { persuasionText as text } from '../../i18n/social/persuasion'
-import { GALLERY_HREF } from '../../session/navigation/routes'
-import type { Step, StepAction } from '../goals/step'
+import { t } from '../../i18n/index.ts'
+import { goalText } from '../../i18n/room/goals.ts'
+import { persuasionText as text } from '../../i18n/social/persuasion.ts'
+import { GALLERY_HREF } from '../../session/navigation/routes.ts'
+import type { Step, StepAction } from '../goals/step.ts'
 
 /** Whether validators judge blocks under the room's current rules, as they do in the chaos family. */
 export const hasOpinions = (status: Status | null): boolean =>

@@ -3,10 +3,10 @@ import { untrack } from 'svelte'
 import type { MemeView } from '#shared/social/memes'
 import type { Hex } from '#shared/hex'
 import type { EventView } from '#shared/views/events'
-import { browserStorage } from '../../session/browserStorage'
-import type { Session } from '../../session/session.svelte'
-import { HiddenMemes } from '../memes/gallery/hiddenMemes.svelte'
-import { blockMemes } from './blockMemes.svelte'
+import { browserStorage } from '../../session/browserStorage.ts'
+import type { Session } from '../../session/session.svelte.ts'
+import { HiddenMemes } from '../memes/gallery/hiddenMemes.svelte.ts'
+import { blockMemes } from './blockMemes.svelte.ts'
 
 /** The number of memes that are kept, besides the user's newest. It is one page of the gallery. */
 const MAX_KEPT = 24

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { matchText } from '../../i18n/agent/match'
-  import { GOLD, GREY } from '../../ui/drawing/things'
-  import { LISTENER_PATH, TICKET_PATH } from './map/sprites'
+  import { matchText } from '../../i18n/agent/match.ts'
+  import { GOLD, GREY } from '../../ui/drawing/things.ts'
+  import { LISTENER_PATH, TICKET_PATH } from './map/sprites.ts'
 
   /** The rules of a match in three pictures, which are those of the map. */
   const text = matchText.legend

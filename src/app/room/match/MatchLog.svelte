@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { LogLine } from '#shared/match/match'
-  import { matchText } from '../../i18n/agent/match'
+  import { matchText } from '../../i18n/agent/match.ts'
 
   /** What a script has logged up to a turn, newest turn first, so that it is in sight even if the list is not. */
   let {

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { handText } from '../../i18n/agent/handPlay'
-  import type { Route } from '../../session/navigation/routes'
+  import { handText } from '../../i18n/agent/handPlay.ts'
+  import type { Route } from '../../session/navigation/routes.ts'
   import HandPlay from './hand/HandPlay.svelte'
   import SavedMatch from './saved/SavedMatch.svelte'
 

@@ -3,9 +3,9 @@
   import { prefersReducedMotion } from 'svelte/motion'
   import { formatScore } from '#shared/match/matchRanking'
   import type { Avatar as Look } from '#app/session/avatars/avatars'
-  import { matchText } from '../../i18n/agent/match'
+  import { matchText } from '../../i18n/agent/match.ts'
   import Avatar from '../../ui/avatars/Avatar.svelte'
-  import { orderOf, rankOf } from './turnFacts'
+  import { orderOf, rankOf } from './turnFacts.ts'
 
   /** The leaders of a match and the followed entry, each with its score. */
   let {

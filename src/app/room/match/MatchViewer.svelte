@@ -3,13 +3,13 @@
   import { prefersReducedMotion } from 'svelte/motion'
   import type { MatchReplay } from '#shared/match/match'
   import type { Avatar } from '#app/session/avatars/avatars'
-  import { matchText } from '../../i18n/agent/match'
+  import { matchText } from '../../i18n/agent/match.ts'
   import MatchMap from './map/MatchMap.svelte'
   import MatchLegend from './MatchLegend.svelte'
   import MatchLog from './MatchLog.svelte'
   import MatchStandings from './MatchStandings.svelte'
   import PlaybackControls from './PlaybackControls.svelte'
-  import { meanLoveOf, orderOf, scoresAfter, supportOf } from './turnFacts'
+  import { meanLoveOf, orderOf, scoresAfter, supportOf } from './turnFacts.ts'
 
   /**
    * Replays one seed of a match: the map, the standings, and the log of the entry that is followed.

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { matchText } from '../../i18n/agent/match'
+  import { matchText } from '../../i18n/agent/match.ts'
 
   /** Plays, pauses, steps and scrubs a replay. Turns count from 1. */
   let {

@@ -1,8 +1,8 @@
 import { HOUSE_AGENTS } from '#agent/config/presets'
 import type { Entrant } from '#shared/contest/contest'
 import { faceOf } from '#shared/social/faces'
-import { avatarAt, simulatedAvatarAt } from '../../session/avatars/avatars'
-import type { Avatar } from '../../session/avatars/avatars'
+import { avatarAt, simulatedAvatarAt } from '../../session/avatars/avatars.ts'
+import type { Avatar } from '../../session/avatars/avatars.ts'
 
 /** The user and the house have the first avatars, which differ in shape and in colour. */
 function fixedFaceOf({ kind, name }: Entrant): number | null {

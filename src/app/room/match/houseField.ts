@@ -3,7 +3,7 @@ import { HOUSE_AGENTS } from '#agent/config/presets'
 import { IDLE_ENTRANT } from '#shared/contest/contest'
 import type { Entrant } from '#shared/contest/contest'
 import { houseEntrant } from '#shared/match/runMatch'
-import { fetchAgentFile } from '../agent/presetProgram'
+import { fetchAgentFile } from '../agent/presetProgram.ts'
 
 let field: readonly Entrant[] | undefined
 

@@ -6,8 +6,8 @@ import { turnsIn } from '#shared/match/rules'
 import { runMatch } from '#shared/match/runMatch'
 import { messageOf } from '#shared/text/errorMessage'
 import { openMatchWorker } from '#shared/workers/matchWorker'
-import { matchText } from '../../i18n/agent/match'
-import { MatchLane } from './matchLane'
+import { matchText } from '../../i18n/agent/match.ts'
+import { MatchLane } from './matchLane.ts'
 
 /** Each lane is two workers with their own WebAssembly memories, and five lanes play ten seeds in two rounds. */
 const MAX_LANES = 5

@@ -2,7 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { IDLE_ENTRANT } from '#shared/contest/contest'
 import type { SeedJob, SeedResult } from '#shared/match/match'
 import type { MatchApi } from '#shared/match/matchApi'
-import { MatchRun } from './matchRun.svelte'
+import { MatchRun } from './matchRun.svelte.ts'
 
 const SETTINGS = { firstSeed: 1, seeds: 3, blocks: 8 }
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { MemeContentView } from '#shared/social/memes'
-  import { activityText } from '../../i18n/room/live'
-  import { whenLoaded } from '../../session/lazyLoading'
+  import { activityText } from '../../i18n/room/live.ts'
+  import { whenLoaded } from '../../session/lazyLoading.ts'
 
   /** Loads the artwork with the first meme, so that it is not part of a student's first download. */
   let { id, content, caption }: { id: string; content: MemeContentView; caption: string } = $props()

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { MemeView } from '#shared/social/memes'
-  import { audienceText as text } from '../../i18n/social/memeAudience'
-  import { useApp } from '../../session/appContext'
+  import { audienceText as text } from '../../i18n/social/memeAudience.ts'
+  import { useApp } from '../../session/appContext.ts'
   import CompanyOffer from '../live/CompanyOffer.svelte'
   import AudienceRow from './AudienceRow.svelte'
 

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { MemeView } from '#shared/social/memes'
-  import { memeText } from '../../i18n/social/memes'
-  import { useApp } from '../../session/appContext'
-  import { hasBacking } from '../backing/hasBacking'
+  import { memeText } from '../../i18n/social/memes.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { hasBacking } from '../backing/hasBacking.ts'
 
   /** Says what a published meme earned its creator. Fame decides nothing with backing. */
   let { meme, isExplained = false }: { meme: MemeView; isExplained?: boolean } = $props()

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { MemeContentView } from '#shared/social/memes'
-  import { describeMeme } from './describeMeme'
-  import { thumbnailOf, type PictureUse } from './thumbnails'
+  import { describeMeme } from './describeMeme.ts'
+  import { thumbnailOf, type PictureUse } from './thumbnails.ts'
   import { isolate } from '#core/text/direction'
 
   /** Renders a meme as an image, with a text description for screen readers. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { MemeQuality } from '#shared/social/memes'
-  import { memeText } from '../../i18n/social/memes'
+  import { memeText } from '../../i18n/social/memes.ts'
   import Bar from '../../ui/Bar.svelte'
 
   /** Shows a meme's quality score and its three components, each with an explanation. */

@@ -1,9 +1,9 @@
 /** Describes memes and their layers in text, for screen readers and for the layer list. */
 import type { MemeContentView, MemeLayer } from '#shared/social/memes'
-import { memeText } from '../../i18n/social/memes'
-import { PALETTE } from './art/shapes'
-import { stickerOf } from './art/stickers'
-import { templateOf } from './art/templates'
+import { memeText } from '../../i18n/social/memes.ts'
+import { PALETTE } from './art/shapes.ts'
+import { stickerOf } from './art/stickers.ts'
+import { templateOf } from './art/templates.ts'
 
 export function layerName(layer: MemeLayer): string {
   const { layer: text } = memeText.describe

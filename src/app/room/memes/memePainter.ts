@@ -4,12 +4,12 @@
  * drawing instructions (its recipe).
  */
 import type { MemeContentView, MemeLayer, MemePicture } from '#shared/social/memes'
-import { colourOf, INK, PAPER } from './art/shapes'
-import type { Shape } from './art/shapes'
-import { stickerOf } from './art/stickers'
-import { templateOf } from './art/templates'
-import { MONO, SANS } from './font'
-import { LINE_HEIGHT, fitText, type TextBox } from './textLayout'
+import { colourOf, INK, PAPER } from './art/shapes.ts'
+import type { Shape } from './art/shapes.ts'
+import { stickerOf } from './art/stickers.ts'
+import { templateOf } from './art/templates.ts'
+import { MONO, SANS } from './font.ts'
+import { LINE_HEIGHT, fitText, type TextBox } from './textLayout.ts'
 import { directionOf } from '#core/text/direction'
 
 export type Context = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { LAYER_TEXT_RULE, TEXT_RULE } from '#core/memeFormat/memeText'
 import { graphemes } from '#core/text/graphemes'
-import { LINE_HEIGHT, fitText } from './textLayout'
+import { LINE_HEIGHT, fitText } from './textLayout.ts'
 
 /** Every grapheme is one font size wide. */
 const measure = (text: string): number => graphemes(text).length

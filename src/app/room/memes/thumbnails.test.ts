@@ -1,8 +1,8 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { paintMeme } from './memePainter'
-import { thumbnailOf } from './thumbnails'
+import { paintMeme } from './memePainter.ts'
+import { thumbnailOf } from './thumbnails.ts'
 
-vi.mock('./memePainter', () => ({ paintMeme: vi.fn() }))
+vi.mock('./memePainter.ts', () => ({ paintMeme: vi.fn() }))
 afterEach(() => vi.unstubAllGlobals())
 
 it('retries painting a thumbnail after a failure, and caches the successful result', async () => {

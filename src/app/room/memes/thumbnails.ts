@@ -3,8 +3,8 @@
  * never blocks the page.
  */
 import type { MemeContentView } from '#shared/social/memes'
-import { loadFontFor, textOf } from './font'
-import { paintMeme } from './memePainter'
+import { loadFontFor, textOf } from './font.ts'
+import { paintMeme } from './memePainter.ts'
 
 /**
  * The size of the LRU cache. 64 thumbnails of 480 × 480 pixels take about 60 MB and more than fill

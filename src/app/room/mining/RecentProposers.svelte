@@ -1,15 +1,15 @@
 <script lang="ts">
   import type { MiningStatus } from '#shared/views/production'
-  import { miningText } from '../../i18n/chain/mining'
-  import { proofLinkText } from '../../i18n/chain/proofLink'
-  import { useApp } from '../../session/appContext'
+  import { miningText } from '../../i18n/chain/mining.ts'
+  import { proofLinkText } from '../../i18n/chain/proofLink.ts'
+  import { useApp } from '../../session/appContext.ts'
   import AgentLabel from '../../ui/AgentLabel.svelte'
-  import { percent } from '../../i18n/format'
-  import { formatBalance } from '../../i18n/formatAmount'
+  import { percent } from '../../i18n/format.ts'
+  import { formatBalance } from '../../i18n/formatAmount.ts'
   import Table from '../../ui/Table.svelte'
-  import { hasBacking } from '../backing/hasBacking'
+  import { hasBacking } from '../backing/hasBacking.ts'
   import ProofLink from '../proofs/ProofLink.svelte'
-  import { oddsOf, winShares, winnersOf } from './miningStats'
+  import { oddsOf, winShares, winnersOf } from './miningStats.ts'
 
   /** Lists each proposer's share of the recent blocks and its balance, and gives this node's odds. */
   let { mining }: { mining: MiningStatus } = $props()

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { miningText as text } from '../../i18n/chain/mining'
-  import { useApp } from '../../session/appContext'
+  import { miningText as text } from '../../i18n/chain/mining.ts'
+  import { useApp } from '../../session/appContext.ts'
   import AgentLabel from '../../ui/AgentLabel.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
-  import { familyText } from '../../ui/familyText'
-  import { shortHash } from '../../i18n/format'
-  import { waitForOwnBlock } from '../joining/committeeTurn'
+  import { familyText } from '../../ui/familyText.ts'
+  import { shortHash } from '../../i18n/format.ts'
+  import { waitForOwnBlock } from '../joining/committeeTurn.ts'
   import RecentProposers from './RecentProposers.svelte'
 
   /** Shows who proposes the next block, when this node's turn comes, and who proposed the recent ones. */

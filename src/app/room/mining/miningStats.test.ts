@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { AgentView } from '#shared/views/agents'
 import type { BlockView } from '#shared/views/chain'
 import type { MiningStatus } from '#shared/views/production'
-import { oddsOf, winShares, diagnoseDelivery, winnersOf } from './miningStats'
+import { oddsOf, winShares, diagnoseDelivery, winnersOf } from './miningStats.ts'
 
 const block = (height: number, proposer: string, change: Partial<BlockView> = {}): BlockView => ({
   hash: `h${height}${proposer}`,

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { t } from '../../i18n'
-  import { nodeText } from '../../i18n/node/node'
-  import { useApp } from '../../session/appContext'
-  import type { Transports } from '../../session/settings.svelte'
+  import { t } from '../../i18n/index.ts'
+  import { nodeText } from '../../i18n/node/node.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import type { Transports } from '../../session/settings.svelte.ts'
   import Disclosure from '../../ui/Disclosure.svelte'
   import PeerList from './PeerList.svelte'
 

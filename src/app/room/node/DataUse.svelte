@@ -7,9 +7,9 @@
 
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { dataUseText } from '../../i18n/node/nodeRole'
-  import { useApp } from '../../session/appContext'
-  import { dataUseSentence } from './dataUseSentence'
+  import { dataUseText } from '../../i18n/node/nodeRole.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { dataUseSentence } from './dataUseSentence.ts'
 
   /** Says how much data this node receives, and what a light node saves. */
   const { session } = useApp()

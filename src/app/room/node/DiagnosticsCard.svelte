@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { nodeText } from '../../i18n/node/node'
-  import { useApp } from '../../session/appContext'
+  import { nodeText } from '../../i18n/node/node.ts'
+  import { useApp } from '../../session/appContext.ts'
   import Field from '../../ui/Field.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
   import NodeLog from './NodeLog.svelte'

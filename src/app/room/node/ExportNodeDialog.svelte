@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { t } from '../../i18n'
-  import { storageText as s } from '../../i18n/node/storage'
-  import { useApp } from '../../session/appContext'
-  import { saveFile } from '../../ui/saveFile'
+  import { t } from '../../i18n/index.ts'
+  import { storageText as s } from '../../i18n/node/storage.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { saveFile } from '../../ui/saveFile.ts'
   import Dialog from '../../ui/Dialog.svelte'
 
   /**

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { healthText as text } from '../../i18n/node/nodeHealth'
-  import { useApp } from '../../session/appContext'
-  import { serverLink } from '../connection/serverLink.svelte'
-  import { nodeHealth } from './nodeHealth'
+  import { healthText as text } from '../../i18n/node/nodeHealth.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { serverLink } from '../connection/serverLink.svelte.ts'
+  import { nodeHealth } from './nodeHealth.ts'
 
   /** Says whether the node is healthy, and gives the result of each check. */
   const { session } = useApp()

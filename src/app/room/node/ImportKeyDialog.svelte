@@ -1,15 +1,15 @@
 <script lang="ts">
   import type { ImportedKey, KeyConflict } from '#shared/api'
   import { plainTextOf } from '#shared/text/fileText'
-  import { t } from '../../i18n'
-  import { nodeText } from '../../i18n/node/node'
-  import { storageText } from '../../i18n/node/storage'
-  import { importKey } from '../../session/node/importKey'
-  import { useApp } from '../../session/appContext'
-  import { pickedFiles } from '../../ui/pickedFiles'
+  import { t } from '../../i18n/index.ts'
+  import { nodeText } from '../../i18n/node/node.ts'
+  import { storageText } from '../../i18n/node/storage.ts'
+  import { importKey } from '../../session/node/importKey.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { pickedFiles } from '../../ui/pickedFiles.ts'
   import Dialog from '../../ui/Dialog.svelte'
   import ReplaceKeyQuestion from './ReplaceKeyQuestion.svelte'
-  import { VERBATIM } from '../../ui/verbatim'
+  import { VERBATIM } from '../../ui/verbatim.ts'
 
   /**
    * A dialog that takes this tab's key from pasted text or a file, before or after the tab has joined.

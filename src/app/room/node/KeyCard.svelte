@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { t } from '../../i18n'
-  import { keyLockText } from '../../i18n/node/keyLock'
-  import { nodeText } from '../../i18n/node/node'
-  import { useApp } from '../../session/appContext'
+  import { t } from '../../i18n/index.ts'
+  import { keyLockText } from '../../i18n/node/keyLock.ts'
+  import { nodeText } from '../../i18n/node/node.ts'
+  import { useApp } from '../../session/appContext.ts'
   import Field from '../../ui/Field.svelte'
   import PassphraseDialog from './PassphraseDialog.svelte'
   import ImportKeyDialog from './ImportKeyDialog.svelte'
-  import { saveKey } from './saveKey'
+  import { saveKey } from './saveKey.ts'
 
   /** Shows this tab's public key, and lets the user save, replace or encrypt the secret one. */
   const app = useApp()

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { largeRoomText as text } from '../../i18n/node/nodeRole'
-  import { browserStorage, loadFields, saveFields } from '../../session/browserStorage'
-  import { useApp } from '../../session/appContext'
+  import { largeRoomText as text } from '../../i18n/node/nodeRole.ts'
+  import { browserStorage, loadFields, saveFields } from '../../session/browserStorage.ts'
+  import { useApp } from '../../session/appContext.ts'
 
   /** Tells a visitor why this tab is a light node, and what voting would download. */
   const { session } = useApp()

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { checkpointText } from '../../i18n/node/checkpoint'
-  import { forkText } from '../../i18n/node/forkAlarm'
-  import { roleText } from '../../i18n/node/nodeRole'
-  import { useApp } from '../../session/appContext'
-  import { saveFile } from '../../ui/saveFile'
+  import { checkpointText } from '../../i18n/node/checkpoint.ts'
+  import { forkText } from '../../i18n/node/forkAlarm.ts'
+  import { roleText } from '../../i18n/node/nodeRole.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { saveFile } from '../../ui/saveFile.ts'
 
   /** Raises a light node's alarm at the top of every screen, after a fork or a checkpoint error. */
   const { session, announcer } = useApp()

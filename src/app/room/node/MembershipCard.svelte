@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { nodeText } from '../../i18n/node/node'
-  import { largeRoomText, roleText } from '../../i18n/node/nodeRole'
-  import { useApp } from '../../session/appContext'
-  import { Submission } from '../transactions/submission.svelte'
+  import { nodeText } from '../../i18n/node/node.ts'
+  import { largeRoomText, roleText } from '../../i18n/node/nodeRole.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { Submission } from '../transactions/submission.svelte.ts'
   import SubmissionStatus from '../transactions/SubmissionStatus.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
-  import { isReturning } from '../why/isVoting'
+  import { isReturning } from '../why/isVoting.ts'
   import DataUse from './DataUse.svelte'
 
   /**

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { NodeApi } from '#shared/api'
-  import { t } from '../../i18n'
-  import { nodeText } from '../../i18n/node/node'
-  import { useApp } from '../../session/appContext'
-  import { clockTime } from '../../i18n/format'
-  import { buildDiagnosticReport } from '../../session/diagnosticReport'
+  import { t } from '../../i18n/index.ts'
+  import { nodeText } from '../../i18n/node/node.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { clockTime } from '../../i18n/format.ts'
+  import { buildDiagnosticReport } from '../../session/diagnosticReport.ts'
   import CopyButton from '../../ui/CopyButton.svelte'
   import SegmentedControl from '../../ui/SegmentedControl.svelte'
 

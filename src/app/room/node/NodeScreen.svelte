@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { t } from '../../i18n'
-  import { nodeText } from '../../i18n/node/node'
-  import { useApp } from '../../session/appContext'
-  import { storageText } from '../../i18n/node/storage'
+  import { t } from '../../i18n/index.ts'
+  import { nodeText } from '../../i18n/node/node.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { storageText } from '../../i18n/node/storage.ts'
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import NodeNeeded from '../joining/NodeNeeded.svelte'
   import TabBots from './TabBots.svelte'

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { t } from '../../i18n'
-  import { keyLockText as k } from '../../i18n/node/keyLock'
-  import { useApp } from '../../session/appContext'
+  import { t } from '../../i18n/index.ts'
+  import { keyLockText as k } from '../../i18n/node/keyLock.ts'
+  import { useApp } from '../../session/appContext.ts'
   import Dialog from '../../ui/Dialog.svelte'
 
   /** A dialog that sets, changes or removes the passphrase of the agent's key. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { SpaceView, SpaceCommand } from '#shared/space'
-  import { spaceText as s } from '../../i18n/node/plots'
-  import { useApp } from '../../session/appContext'
+  import { spaceText as s } from '../../i18n/node/plots.ts'
+  import { useApp } from '../../session/appContext.ts'
   import Bar from '../../ui/Bar.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
 

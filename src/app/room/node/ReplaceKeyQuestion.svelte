@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { KeyConflict } from '#shared/api'
-  import { t } from '../../i18n'
-  import { nodeText } from '../../i18n/node/node'
-  import { useApp } from '../../session/appContext'
-  import { saveFile } from '../../ui/saveFile'
+  import { t } from '../../i18n/index.ts'
+  import { nodeText } from '../../i18n/node/node.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { saveFile } from '../../ui/saveFile.ts'
 
   interface Props {
     conflict: KeyConflict

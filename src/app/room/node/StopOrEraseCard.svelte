@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { t } from '../../i18n'
-  import { nodeText } from '../../i18n/node/node'
-  import { useApp } from '../../session/appContext'
-  import { eraseAgent } from '../../session/node/replaceNode'
+  import { t } from '../../i18n/index.ts'
+  import { nodeText } from '../../i18n/node/node.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { eraseAgent } from '../../session/node/replaceNode.ts'
   import Dialog from '../../ui/Dialog.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
-  import { saveKey } from './saveKey'
+  import { saveKey } from './saveKey.ts'
 
   /**
    * Lets the user stop the node, start a new room or erase the agent. Erasing cannot be undone, so

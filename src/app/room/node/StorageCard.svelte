@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { nodeText } from '../../i18n/node/node'
-  import { storageText as s } from '../../i18n/node/storage'
-  import { useApp } from '../../session/appContext'
-  import { shortHash } from '../../i18n/format'
+  import { nodeText } from '../../i18n/node/node.ts'
+  import { storageText as s } from '../../i18n/node/storage.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { shortHash } from '../../i18n/format.ts'
   import Bar from '../../ui/Bar.svelte'
   import Field from '../../ui/Field.svelte'
   import ExportNodeDialog from './ExportNodeDialog.svelte'

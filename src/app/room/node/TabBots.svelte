@@ -1,16 +1,16 @@
 <script lang="ts">
   import { PRESETS, type PresetName } from '#agent/config/presets'
   import { messageOf } from '#shared/text/errorMessage'
-  import { t } from '../../i18n'
-  import { nodeText } from '../../i18n/node/node'
-  import { tabBotsText as text, testnetText } from '../../i18n/node/testnet'
-  import { useApp } from '../../session/appContext'
-  import { newAgentHref } from '../../session/navigation/newAgentLink'
-  import { MAX_EXTRA_NODES, ExtraNodes, type ExtraNode } from '../../session/node/extraNodes.svelte'
+  import { t } from '../../i18n/index.ts'
+  import { nodeText } from '../../i18n/node/node.ts'
+  import { tabBotsText as text, testnetText } from '../../i18n/node/testnet.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { newAgentHref } from '../../session/navigation/newAgentLink.ts'
+  import { MAX_EXTRA_NODES, ExtraNodes, type ExtraNode } from '../../session/node/extraNodes.svelte.ts'
   import Avatar from '../../ui/avatars/Avatar.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
-  import { addBotsInTab, restartBot, stopBot } from '../live/bots.svelte'
-  import { fetchPresetProgram } from '../agent/presetProgram'
+  import { addBotsInTab, restartBot, stopBot } from '../live/bots.svelte.ts'
+  import { fetchPresetProgram } from '../agent/presetProgram.ts'
 
   /** Lists the bots that this tab runs in its room, and starts and stops them. */
   const { session, announcer } = useApp()

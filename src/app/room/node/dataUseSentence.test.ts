@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { dataUseSentence } from './dataUseSentence'
+import { dataUseSentence } from './dataUseSentence.ts'
 
 const full = { bytes: 600_000, ms: 30_000 }
 const light = { bytes: 100_000, ms: 120_000 }

@@ -1,5 +1,5 @@
 import type { TrafficView } from '#shared/views/diagnostics'
-import { dataUseText as text } from '../../i18n/node/nodeRole'
+import { dataUseText as text } from '../../i18n/node/nodeRole.ts'
 
 const kilobytesAMinute = ({ bytes, ms }: TrafficView): number => Math.round((60 * bytes) / ms)
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { MiningStatus } from '#shared/views/production'
-import { FakeNetwork } from '../../testing/fakeBackend'
-import { nodeHealth, type HealthInput } from './nodeHealth'
+import { FakeNetwork } from '../../testing/fakeBackend.ts'
+import { nodeHealth, type HealthInput } from './nodeHealth.ts'
 
 const { status, agents, peers, storage } = new FakeNetwork(4).slices()
 const me = agents.find(({ mine }) => mine)!

@@ -1,6 +1,6 @@
-import { nodeText } from '../../i18n/node/node'
-import type { App } from '../../session/appContext'
-import { saveFile } from '../../ui/saveFile'
+import { nodeText } from '../../i18n/node/node.ts'
+import type { App } from '../../session/appContext.ts'
+import { saveFile } from '../../ui/saveFile.ts'
 
 /** Downloads this tab's key as a file, and announces the result. */
 export async function saveKey({ session, announcer }: App): Promise<void> {

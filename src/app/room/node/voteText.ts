@@ -1,11 +1,11 @@
 /** Describes in one sentence whether an agent votes and, if not, what it still needs. */
 import type { AgentView } from '#shared/views/agents'
 import type { Status } from '#shared/views/status'
-import { committeeText } from '../../i18n/node/committee'
-import { stepsText } from '../../i18n/room/firstSteps'
-import { voteOutlook } from '../live/newcomerProgress'
-import { describeTurn } from '../joining/committeeTurn'
-import { isReturning } from '../why/isVoting'
+import { committeeText } from '../../i18n/node/committee.ts'
+import { stepsText } from '../../i18n/room/firstSteps.ts'
+import { voteOutlook } from '../live/newcomerProgress.ts'
+import { describeTurn } from '../joining/committeeTurn.ts'
+import { isReturning } from '../why/isVoting.ts'
 
 /**
  * @param agents all known agents. While the room has too few members, the first validator among

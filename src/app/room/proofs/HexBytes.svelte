@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { proofText } from '../../i18n/chain/proof'
+  import { proofText } from '../../i18n/chain/proof.ts'
 
   /**
    * Shows bytes as hex in groups of four. If tampering is allowed, clicking a byte flips one of its

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ProofStatement } from '#shared/api'
-  import { proofText } from '../../i18n/chain/proof'
+  import { proofText } from '../../i18n/chain/proof.ts'
 
   /**
    * Says who made a valid proof's block final and who could have forged the proof.

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { proofLinkText } from '../../i18n/chain/proofLink'
-  import { useApp } from '../../session/appContext'
-  import { proofHref } from '../../session/navigation/routes'
+  import { proofLinkText } from '../../i18n/chain/proofLink.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { proofHref } from '../../session/navigation/routes.ts'
 
   /**
    * Links a value to its proof. Shown only on a live node, because the simulation provides no

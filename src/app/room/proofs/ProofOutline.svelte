@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ProofReport } from '#core/proofs/checkProofFile'
-  import { proofText } from '../../i18n/chain/proof'
-  import { outlineText } from '../../i18n/chain/proofOutline'
-  import { proofStages } from './proofStages'
+  import { proofText } from '../../i18n/chain/proof.ts'
+  import { outlineText } from '../../i18n/chain/proofOutline.ts'
+  import { proofStages } from './proofStages.ts'
 
   /** Describes a proof's stages in plain words, from the value to what the user must trust. */
   let { report }: { report: ProofReport } = $props()

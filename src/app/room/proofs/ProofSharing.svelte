@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ProofReport } from '#core/proofs/checkProofFile'
-  import { proofText } from '../../i18n/chain/proof'
+  import { proofText } from '../../i18n/chain/proof.ts'
 
   /** Says how another person checks a proof file, with or without trusting this site. */
   let { report, fileName }: { report: ProofReport; fileName: string } = $props()

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ProofReport } from '#core/proofs/checkProofFile'
-  import { proofText } from '../../i18n/chain/proof'
-  import { shortHash } from '../../i18n/format'
-  import { groupSteps } from './proofSteps'
+  import { proofText } from '../../i18n/chain/proof.ts'
+  import { shortHash } from '../../i18n/format.ts'
+  import { groupSteps } from './proofSteps.ts'
   import StepDetail from './StepDetail.svelte'
 
   /**

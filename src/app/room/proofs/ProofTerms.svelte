@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { outlineText } from '../../i18n/chain/proofOutline'
+  import { outlineText } from '../../i18n/chain/proofOutline.ts'
 
   /** Introduces the standard terms for what the Proof screen does, and links to their lesson. */
   const text = outlineText.terms

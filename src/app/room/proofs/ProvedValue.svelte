@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { CheckedProof } from '#shared/api'
-  import { proofText } from '../../i18n/chain/proof'
+  import { proofText } from '../../i18n/chain/proof.ts'
   import Disclosure from '../../ui/Disclosure.svelte'
-  import { shortHash } from '../../i18n/format'
-  import { formatAmount } from '../../i18n/formatAmount'
-  import { provedRows } from './proofSteps'
+  import { shortHash } from '../../i18n/format.ts'
+  import { formatAmount } from '../../i18n/formatAmount.ts'
+  import { provedRows } from './proofSteps.ts'
 
   /** Lists the fields of the value that a proof is about, with hashes shortened until asked for. */
   let { report }: { report: CheckedProof } = $props()

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ProofStep } from '#core/proofs/checkProofFile'
-  import { proofText } from '../../i18n/chain/proof'
-  import { shortHash } from '../../i18n/format'
-  import { isAlterable } from './proofSteps'
+  import { proofText } from '../../i18n/chain/proof.ts'
+  import { shortHash } from '../../i18n/format.ts'
+  import { isAlterable } from './proofSteps.ts'
   import HexBytes from './HexBytes.svelte'
 
   /** Shows one proof step's inputs and output, and whether the output matches the proof file. */

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { ApiResult } from '#shared/apiResult'
-import { awaitProof } from './awaitProof'
+import { awaitProof } from './awaitProof.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { namedProof } from './namedProof'
+import { namedProof } from './namedProof.ts'
 
 /** Answers each request with a proof against the next of these blocks. */
 const proverAt = (hashes: string[]) => async (subject: string) => ({

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { proofOrigin } from './proofOrigin'
+import { proofOrigin } from './proofOrigin.ts'
 
 it.each([
   ['own', 'aa', 'aa', false],

@@ -15,7 +15,7 @@ import type { Subject } from '#core/proofs/subject'
 import { TransactionList, VOTE_FINALISE } from '#core/schema'
 import { flipBits, withValueAt } from '#core/testing/alteredProof'
 import { addBlock, certificateFor, compose, createNetwork, makeBlock } from '#core/testing/network'
-import { proofStages } from './proofStages'
+import { proofStages } from './proofStages.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: null })
 const network = createNetwork(4)

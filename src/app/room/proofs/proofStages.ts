@@ -1,7 +1,7 @@
 /** Condenses the many steps of a proof into a few stages, each described in plain words. */
 import type { ProofReport, ProofStep } from '#core/proofs/checkProofFile'
-import { outlineText as text } from '../../i18n/chain/proofOutline'
-import { shortHash } from '../../i18n/format'
+import { outlineText as text } from '../../i18n/chain/proofOutline.ts'
+import { shortHash } from '../../i18n/format.ts'
 
 export type StageKind = keyof typeof text.titles
 

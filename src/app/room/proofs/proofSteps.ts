@@ -3,7 +3,7 @@
  * with the proof file.
  */
 import type { ProofReport, ProofStep } from '#core/proofs/checkProofFile'
-import type { GroupKind } from '../../i18n/chain/proof'
+import type { GroupKind } from '../../i18n/chain/proof.ts'
 
 export interface StepGroup {
   kind: GroupKind

@@ -2,11 +2,11 @@
   import { tick, type Snippet } from 'svelte'
   import type { TransactionIntent } from '#shared/api'
   import type { TransactionView } from '#shared/views/chain'
-  import { accountText } from '../../i18n/chain/account'
-  import { useApp } from '../../session/appContext'
-  import { Submission } from './submission.svelte'
+  import { accountText } from '../../i18n/chain/account.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { Submission } from './submission.svelte.ts'
   import TransactionFate from './TransactionFate.svelte'
-  import { AMOUNT, parseNumber } from '../../ui/parseNumber'
+  import { AMOUNT, parseNumber } from '../../ui/parseNumber.ts'
 
   /** A form that submits a transaction for an amount, and then shows an error or its fate. */
   let {

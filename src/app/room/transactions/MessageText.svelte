@@ -1,6 +1,6 @@
 <script lang="ts">
   import { printable } from '#core/text/printable'
-  import { transactionText } from '../../i18n/chain/transactions'
+  import { transactionText } from '../../i18n/chain/transactions.ts'
 
   /** Shows a channel's message in full. Anyone can post any text, so it is set apart from the page's own. */
   let { text }: { text: string } = $props()

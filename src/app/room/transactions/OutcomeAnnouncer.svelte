@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { useApp } from '../../session/appContext'
-  import { watchPayments } from '../account/watchPayments.svelte'
-  import { appView } from '../../session/appView.svelte'
-  import { outcomeNotices } from './outcomeNotices'
+  import { useApp } from '../../session/appContext.ts'
+  import { watchPayments } from '../account/watchPayments.svelte.ts'
+  import { appView } from '../../session/appView.svelte.ts'
+  import { outcomeNotices } from './outcomeNotices.ts'
 
   /** Announces the outcomes of the user's transactions, and the payments to the user, on every screen. */
   const { session, announcer } = useApp()

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { t } from '../../i18n'
-  import type { Submission } from './submission.svelte'
+  import { t } from '../../i18n/index.ts'
+  import type { Submission } from './submission.svelte.ts'
   import SubmissionStatus from './SubmissionStatus.svelte'
 
   /**

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Submission } from './submission.svelte'
+  import type { Submission } from './submission.svelte.ts'
   import TransactionFate from './TransactionFate.svelte'
 
   /** Shows why a control's request was refused, and the fate of the transaction that it last sent. */

@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { Hex } from '#shared/hex'
-  import { transactionText as text } from '../../i18n/chain/transactions'
-  import { anchorText } from '../../i18n/room/anchor'
-  import { useApp } from '../../session/appContext'
-  import { isCutOff } from '../nodeCondition'
-  import { blockHref, proofHref } from '../../session/navigation/routes'
-  import { serverLink } from '../connection/serverLink.svelte'
-  import { awaitsAnchor } from '../joining/awaitsAnchor'
-  import { isQuorumLost } from '../joining/governance'
+  import { transactionText as text } from '../../i18n/chain/transactions.ts'
+  import { anchorText } from '../../i18n/room/anchor.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { isCutOff } from '../nodeCondition.ts'
+  import { blockHref, proofHref } from '../../session/navigation/routes.ts'
+  import { serverLink } from '../connection/serverLink.svelte.ts'
+  import { awaitsAnchor } from '../joining/awaitsAnchor.ts'
+  import { isQuorumLost } from '../joining/governance.ts'
 
   /**
    * Shows whether one of this node's transactions is pending, final or failed. Render it before the

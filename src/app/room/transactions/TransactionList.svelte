@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { OwnTransaction } from '#shared/chain/lookups'
-  import { transactionText } from '../../i18n/chain/transactions'
-  import { useApp } from '../../session/appContext'
-  import { dateAndTime } from '../../i18n/format'
+  import { transactionText } from '../../i18n/chain/transactions.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { dateAndTime } from '../../i18n/format.ts'
   import MessageText from './MessageText.svelte'
   import TransactionFate from './TransactionFate.svelte'
-  import { transactionLine } from './transactionLine'
+  import { transactionLine } from './transactionLine.ts'
 
   /** Lists this node's recent transactions, newest first, with the agent's apart from the user's. */
   const { session } = useApp()

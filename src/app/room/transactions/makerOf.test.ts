@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { OwnTransaction } from '#shared/chain/lookups'
-import { makerOf } from './makerOf'
+import { makerOf } from './makerOf.ts'
 
 const sent = (kind: string, fields: object, byAgent: boolean, status = 'final') =>
   ({ status, byAgent, transaction: { kind, fields } }) as OwnTransaction

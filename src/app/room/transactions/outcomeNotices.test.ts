@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { OwnTransaction } from '#shared/chain/lookups'
-import { AwaitedTransactions } from '../../session/node/awaitedTransactions'
-import { fakeStorage } from '../../testing/fakeStorage'
-import { outcomeNotices } from './outcomeNotices'
+import { AwaitedTransactions } from '../../session/node/awaitedTransactions.ts'
+import { fakeStorage } from '../../testing/fakeStorage.ts'
+import { outcomeNotices } from './outcomeNotices.ts'
 
 const own = (id: string, status: OwnTransaction['status'], { kind = 'transfer', byAgent = false } = {}) =>
   ({

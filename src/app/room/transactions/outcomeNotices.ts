@@ -2,7 +2,7 @@
 import type { Hex } from '#shared/hex'
 import type { OwnTransaction } from '#shared/chain/lookups'
 import type { TransactionView } from '#shared/views/chain'
-import { transactionText } from '../../i18n/chain/transactions'
+import { transactionText } from '../../i18n/chain/transactions.ts'
 
 const text = transactionText.notice
 

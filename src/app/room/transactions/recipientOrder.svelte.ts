@@ -1,10 +1,10 @@
 /** Lists the agents that the user can choose from, for a payment or an offer. */
 import { untrack } from 'svelte'
-import type { NodeState } from '../../session/nodeState.svelte'
-import type { Named } from '../../ui/findAgents'
-import { keepOrder } from '../../ui/keepOrder'
-import { withClassNames } from '../../session/classNames'
-import { openClass } from '../../session/openClass.svelte'
+import type { NodeState } from '../../session/nodeState.svelte.ts'
+import type { Named } from '../../ui/findAgents.ts'
+import { keepOrder } from '../../ui/keepOrder.ts'
+import { withClassNames } from '../../session/classNames.ts'
+import { openClass } from '../../session/openClass.svelte.ts'
 
 /** Those who are present come first. Nobody in the first `keptPlaces` moves, so a later arrival goes to the end. */
 export function orderedRecipients(node: NodeState, keptPlaces: number): { readonly agents: Named[] } {

@@ -3,7 +3,7 @@ import type { TransactionIntent } from '#shared/api'
 import type { Hex } from '#shared/hex'
 import type { OwnTransaction } from '#shared/chain/lookups'
 import type { TransactionView } from '#shared/views/chain'
-import type { Session } from '../../session/session.svelte'
+import type { Session } from '../../session/session.svelte.ts'
 
 /** Create it while a component is being initialised. */
 export class Submission {

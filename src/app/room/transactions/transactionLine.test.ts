@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { transactionLine } from './transactionLine'
+import { transactionLine } from './transactionLine.ts'
 
 const members = ['Ada', 'Bob'].map(name => ({ publicKey: name, name }))
 const answer = (kind: string) =>

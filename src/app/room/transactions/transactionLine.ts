@@ -1,7 +1,7 @@
 /** Describes a transaction, with what only the chain's state can tell. */
 import type { AllianceView } from '#shared/social/alliances'
 import type { TransactionView } from '#shared/views/chain'
-import { transactionText } from '../../i18n/chain/transactions'
+import { transactionText } from '../../i18n/chain/transactions.ts'
 
 /** An answer names its alliance only by id, and one kind of answer declines, withdraws and breaks. */
 export function transactionLine(transaction: TransactionView, alliances: readonly AllianceView[] = []): string {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import NoBreakText from '../../ui/NoBreakText.svelte'
-  import { glossaryHref } from '../../session/navigation/learnLinks'
-  import type { Piece } from './termLinker'
+  import { glossaryHref } from '../../session/navigation/learnLinks.ts'
+  import type { Piece } from './termLinker.ts'
 
   /** A sentence whose terms link to the glossary. */
   let { pieces }: { pieces: readonly Piece[] } = $props()

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { t } from '../../i18n'
-  import { useApp } from '../../session/appContext'
-  import type { Question } from '../../session/question'
+  import { t } from '../../i18n/index.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import type { Question } from '../../session/question.ts'
 
   /** A "Why?" button to place next to its subject. All such buttons open the same panel. */
   let { about }: { about: Question } = $props()

@@ -1,16 +1,16 @@
 <script lang="ts">
   import type { BlockDetail } from '#shared/views/chain'
-  import { t } from '../../i18n'
-  import { whyText } from '../../i18n/room/why'
-  import { useApp } from '../../session/appContext'
-  import { explainRanking } from '../../i18n/room/rankingExplanations'
-  import { isKnownInAdvance } from '../../session/proposerRanking'
+  import { t } from '../../i18n/index.ts'
+  import { whyText } from '../../i18n/room/why.ts'
+  import { useApp } from '../../session/appContext.ts'
+  import { explainRanking } from '../../i18n/room/rankingExplanations.ts'
+  import { isKnownInAdvance } from '../../session/proposerRanking.ts'
   import ProposerRankingTable from '../chain/ProposerRankingTable.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
-  import { quorumOf } from './explainBlock'
+  import { quorumOf } from './explainBlock.ts'
   import LinkedText from './LinkedText.svelte'
-  import type { Step } from './answer'
-  import { termLinker, type Piece } from './termLinker'
+  import type { Step } from './answer.ts'
+  import { termLinker, type Piece } from './termLinker.ts'
 
   /**
    * Shows one step of the explanation in the "Why?" panel, with the avatars of the nodes involved

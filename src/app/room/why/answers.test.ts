@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest'
 import type { AgentView } from '#shared/views/agents'
 import type { BlockDetail, Candidate } from '#shared/views/chain'
 import type { Status } from '#shared/views/status'
-import { FakeNetwork } from '../../testing/fakeBackend'
-import { whyText } from '../../i18n/room/why'
-import { explainBlock, type BlockFacts } from './explainBlock'
-import { explainOwnVote } from './explainOwnVote'
-import { explainRoom } from './explainRoom'
+import { FakeNetwork } from '../../testing/fakeBackend.ts'
+import { whyText } from '../../i18n/room/why.ts'
+import { explainBlock, type BlockFacts } from './explainBlock.ts'
+import { explainOwnVote } from './explainOwnVote.ts'
+import { explainRoom } from './explainRoom.ts'
 
 /** A network of six nodes, of which the second is the user's. */
 const network = new FakeNetwork(6)

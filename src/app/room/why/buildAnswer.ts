@@ -3,16 +3,16 @@
  * current while the panel is open.
  */
 import type { BlockDetail } from '#shared/views/chain'
-import type { Session } from '../../session/session.svelte'
-import { isCutOff } from '../nodeCondition'
-import { serverTrouble } from '../connection/serverTrouble.svelte'
-import { serverLink } from '../connection/serverLink.svelte'
-import { awaitsAnchor } from '../joining/awaitsAnchor'
-import { explainBlock } from './explainBlock'
-import { explainOwnVote } from './explainOwnVote'
-import { explainRoom } from './explainRoom'
-import type { Answer } from './answer'
-import type { Question } from '../../session/question'
+import type { Session } from '../../session/session.svelte.ts'
+import { isCutOff } from '../nodeCondition.ts'
+import { serverTrouble } from '../connection/serverTrouble.svelte.ts'
+import { serverLink } from '../connection/serverLink.svelte.ts'
+import { awaitsAnchor } from '../joining/awaitsAnchor.ts'
+import { explainBlock } from './explainBlock.ts'
+import { explainOwnVote } from './explainOwnVote.ts'
+import { explainRoom } from './explainRoom.ts'
+import type { Answer } from './answer.ts'
+import type { Question } from '../../session/question.ts'
 
 /**
  * @param detail The details of the block in question, or null until they have loaded.

@@ -1,8 +1,8 @@
 /** Explains a room whose anchor is awaited or runs from a backup. */
 import type { Status } from '#shared/views/status'
-import { anchorText as text } from '../../i18n/room/anchor'
-import { whyText } from '../../i18n/room/why'
-import type { Answer } from './answer'
+import { anchorText as text } from '../../i18n/room/anchor.ts'
+import { whyText } from '../../i18n/room/why.ts'
+import type { Answer } from './answer.ts'
 
 export const AWAITED_ANCHOR: Omit<Answer, 'question'> = {
   sentence: text.waits,

@@ -1,12 +1,12 @@
 /** Explains why this tab's agent votes, or what it still needs before it can. */
 import type { AgentView } from '#shared/views/agents'
 import type { Status } from '#shared/views/status'
-import { committeeText } from '../../i18n/node/committee'
-import { whyText } from '../../i18n/room/why'
-import { voteText } from '../node/voteText'
-import { describeTurn } from '../joining/committeeTurn'
-import type { Answer } from './answer'
-import { INACTIVE_REASONS, isVoting } from './isVoting'
+import { committeeText } from '../../i18n/node/committee.ts'
+import { whyText } from '../../i18n/room/why.ts'
+import { voteText } from '../node/voteText.ts'
+import { describeTurn } from '../joining/committeeTurn.ts'
+import type { Answer } from './answer.ts'
+import { INACTIVE_REASONS, isVoting } from './isVoting.ts'
 
 const text = whyText.me
 

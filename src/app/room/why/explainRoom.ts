@@ -1,14 +1,14 @@
 /** Explains why no blocks are becoming final, and who can fix that. */
 import type { AgentView } from '#shared/views/agents'
 import type { Status } from '#shared/views/status'
-import { pauseText } from '../../i18n/class/pausedRoom'
-import { anchorText } from '../../i18n/room/anchor'
-import { whyText } from '../../i18n/room/why'
-import type { ServerTrouble } from '../connection/serverTrouble.svelte'
-import { absentAuthority, isQuorumLost, whoCanRecover } from '../joining/governance'
-import type { Answer, Step } from './answer'
-import { explainAnchor, RESTORED_SERVER } from './explainAnchor'
-import { missingVoters } from './missingVoters'
+import { pauseText } from '../../i18n/class/pausedRoom.ts'
+import { anchorText } from '../../i18n/room/anchor.ts'
+import { whyText } from '../../i18n/room/why.ts'
+import type { ServerTrouble } from '../connection/serverTrouble.svelte.ts'
+import { absentAuthority, isQuorumLost, whoCanRecover } from '../joining/governance.ts'
+import type { Answer, Step } from './answer.ts'
+import { explainAnchor, RESTORED_SERVER } from './explainAnchor.ts'
+import { missingVoters } from './missingVoters.ts'
 
 const text = whyText.room
 

@@ -1,9 +1,9 @@
 /** Lists the validators with their online status, and advises the user when too few are online. */
 import type { AgentView } from '#shared/views/agents'
 import type { RoomRules } from '#shared/views/room'
-import { whyText } from '../../i18n/room/why'
-import { absentAuthority, presentAndMissing } from '../joining/governance'
-import type { StepParticipant } from './answer'
+import { whyText } from '../../i18n/room/why.ts'
+import { absentAuthority, presentAndMissing } from '../joining/governance.ts'
+import type { StepParticipant } from './answer.ts'
 
 /**
  * The most names listed in the advice. Without a limit, a whole class leaving would fill the panel.

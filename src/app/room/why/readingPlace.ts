@@ -1,7 +1,7 @@
 /** Opens an answer again when the reader returns to the history entry on which it was open. */
 import type { BlockDetail } from '#shared/views/chain'
-import type { App } from '../../session/appContext'
-import type { Question } from '../../session/question'
+import type { App } from '../../session/appContext.ts'
+import type { Question } from '../../session/question.ts'
 
 /** Where the reader was in an answer. */
 export interface ReadingPlace {

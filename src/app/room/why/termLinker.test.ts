@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { anchorText } from '../../i18n/room/anchor'
-import { whyText } from '../../i18n/room/why'
-import { termLinker, type Piece } from './termLinker'
+import { anchorText } from '../../i18n/room/anchor.ts'
+import { whyText } from '../../i18n/room/why.ts'
+import { termLinker, type Piece } from './termLinker.ts'
 
 const linksOf = (pieces: Piece[]) => pieces.flatMap(({ text, term }) => (term ? `${text} → ${term}` : []))
 

@@ -1,6 +1,6 @@
 /** Finds the glossary's terms in the sentences of an answer. */
-import { TERM_SPELLINGS } from '../../i18n/room/whyTerms'
-import type { AnyTermId } from '../../i18n/learn/ownTerms'
+import { TERM_SPELLINGS } from '../../i18n/room/whyTerms.ts'
+import type { AnyTermId } from '../../i18n/learn/ownTerms.ts'
 
 /** A run of text. `term` is the entry that it links to, if any. */
 export interface Piece {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { FACE_SHAPES, facesOf } from '#shared/social/faces'
 import { CAST } from '#shared/social/bots'
-import { avatarAt, avatarNamed, simulatedAvatarAt, AVATARS, UNKNOWN_AVATAR } from './avatars'
-import { OUTLINES } from './outlines'
+import { avatarAt, avatarNamed, simulatedAvatarAt, AVATARS, UNKNOWN_AVATAR } from './avatars.ts'
+import { OUTLINES } from './outlines.ts'
 
 const countDistinct = (avatars: typeof AVATARS) =>
   new Set(avatars.map(({ outline, mouth, fill }) => `${outline.name} ${mouth} ${fill}`)).size

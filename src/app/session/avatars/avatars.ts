@@ -3,8 +3,8 @@
  * them for the members of a room, and a simulation takes them in order.
  */
 import { faceOf } from '#shared/social/faces'
-import { OUTLINES } from './outlines'
-import type { Outline } from './outlines'
+import { OUTLINES } from './outlines.ts'
+import type { Outline } from './outlines.ts'
 
 interface Hue {
   /** The fill colour, which is the same in the light and dark themes. */

@@ -1,6 +1,6 @@
 /** The versions of a draft that something other than the user's typing has replaced. */
-import { loadJson } from '../browserStorage'
-import { isUnsaved, loadDraft, saveDraft } from './draftStorage'
+import { loadJson } from '../browserStorage.ts'
+import { isUnsaved, loadDraft, saveDraft } from './draftStorage.ts'
 
 /** How many earlier versions of one draft are kept. The oldest is dropped first. */
 export const MAX_EARLIER_VERSIONS = 20

@@ -2,7 +2,7 @@
  * Stores what the user has written. A value that the storage refuses stays in memory, so that it
  * outlives its screen, and the browser then asks before the page is closed.
  */
-import { loadJson, saveJson } from '../browserStorage'
+import { loadJson, saveJson } from '../browserStorage.ts'
 
 type Unsaved = Map<string, { value: unknown; isOwnWork: boolean }>
 

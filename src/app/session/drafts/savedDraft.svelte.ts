@@ -1,7 +1,7 @@
 /** One draft in the storage that all tabs share. Whatever a write would destroy moves to its history. */
-import { loadJson, onStorageChange } from '../browserStorage'
-import { DraftHistory, isSame } from './draftHistory.svelte'
-import { isUnsaved, loadDraft, saveDraft } from './draftStorage'
+import { loadJson, onStorageChange } from '../browserStorage.ts'
+import { DraftHistory, isSame } from './draftHistory.svelte.ts'
+import { isUnsaved, loadDraft, saveDraft } from './draftStorage.ts'
 
 export class SavedDraft<T> {
   /** False if the storage is blocked or full. */

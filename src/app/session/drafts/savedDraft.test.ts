@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { fakeStorage } from '../../testing/fakeStorage'
-import { SavedDraft } from './savedDraft.svelte'
+import { fakeStorage } from '../../testing/fakeStorage.ts'
+import { SavedDraft } from './savedDraft.svelte.ts'
 
 const open = (storage: Storage) => {
   const draft = new SavedDraft(storage, 'draft', stored => (typeof stored === 'string' ? stored : null), '')

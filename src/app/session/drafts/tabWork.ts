@@ -2,8 +2,8 @@
  * Stores work in progress for this browser tab, so that it outlives its screen and a reload. The next user of a shared
  * computer starts afresh.
  */
-import { browserStorage } from '../browserStorage'
-import { loadDraft, saveDraft } from './draftStorage'
+import { browserStorage } from '../browserStorage.ts'
+import { loadDraft, saveDraft } from './draftStorage.ts'
 
 const KEY_PREFIX = 'quorumble.work.'
 

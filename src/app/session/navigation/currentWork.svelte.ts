@@ -2,7 +2,7 @@
  * Remembers the current piece of work of each screen that keeps its work in its address. The screen's plain address
  * continues that work, whichever tab, link or shortcut leads there.
  */
-import { repairHash } from './repairHash'
+import { repairHash } from './repairHash.ts'
 
 const SIMULATOR = '/lab'
 /** The simulator shows one run under several protocols. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { CurrentWork, MAX_EARLIER_RUNS } from './currentWork.svelte'
+import { CurrentWork, MAX_EARLIER_RUNS } from './currentWork.svelte.ts'
 
 const run = (seed, at = 0) => `#/lab?r=chaos&s=${seed}&t=${at}`
 

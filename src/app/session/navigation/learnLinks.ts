@@ -1,5 +1,5 @@
 /** Links to the pages of the reference. */
-import type { AnyTermId } from '../../i18n/learn/ownTerms'
+import type { AnyTermId } from '../../i18n/learn/ownTerms.ts'
 
 export const MESSAGES_HREF = '#/learn/messages'
 export const GLOSSARY_HREF = '#/learn/glossary'

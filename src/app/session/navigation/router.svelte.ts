@@ -3,11 +3,11 @@
  * bookmarks work on any static host.
  */
 import { untrack } from 'svelte'
-import { loadWork, saveWork } from '../drafts/tabWork'
-import { CurrentWork } from './currentWork.svelte'
-import type { Route } from './routes'
-import { parseRoute } from './routes'
-import { tabOf, type Tab } from './sections'
+import { loadWork, saveWork } from '../drafts/tabWork.ts'
+import { CurrentWork } from './currentWork.svelte.ts'
+import type { Route } from './routes.ts'
+import { parseRoute } from './routes.ts'
+import { tabOf, type Tab } from './sections.ts'
 
 /**
  * How long the scroll position is re-applied while a screen renders. Any longer would interfere

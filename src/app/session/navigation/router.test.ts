@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { CurrentWork } from './currentWork.svelte'
-import { Router } from './router.svelte'
+import { CurrentWork } from './currentWork.svelte.ts'
+import { Router } from './router.svelte.ts'
 
 /** Fakes the parts of the browser's history and scrolling that the router uses. */
 class FakeBrowser {

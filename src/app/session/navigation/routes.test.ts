@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { parseLabLink } from '#shared/lab/labLink'
-import { repairHash } from './repairHash'
-import { blockHref, blockQuery, parseRoute, MAX_RELAY_ADDRESS_LENGTH, MAX_ROOM_RELAYS, roomHref } from './routes'
+import { repairHash } from './repairHash.ts'
+import { blockHref, blockQuery, parseRoute, MAX_RELAY_ADDRESS_LENGTH, MAX_ROOM_RELAYS, roomHref } from './routes.ts'
 
 const ID = 'ab'.repeat(32)
 

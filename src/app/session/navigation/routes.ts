@@ -4,7 +4,7 @@
  */
 import type { Hex } from '#shared/hex'
 import type { Checkpoint } from '#shared/views/light'
-import { repairHash } from './repairHash'
+import { repairHash } from './repairHash.ts'
 
 export type Route =
   | { screen: 'now' }

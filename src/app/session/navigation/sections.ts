@@ -1,5 +1,5 @@
 /** The sections of the navigation, their tabs, and which tab each route belongs to. */
-import type { Route } from './routes'
+import type { Route } from './routes.ts'
 
 /** The address of each tab. Its name is also the key of its label in `t.nav.tabs`. */
 export const TAB_HREFS = {

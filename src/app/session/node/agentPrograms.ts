@@ -4,7 +4,7 @@
  */
 import type { AgentProgram } from '#agent/config/config'
 import type { Hex } from '#shared/hex'
-import { loadFields, loadJson, saveFields, saveJson } from '../browserStorage'
+import { loadFields, loadJson, saveFields, saveJson } from '../browserStorage.ts'
 
 const STORAGE_KEY = 'quorumble.agents'
 /** Maps the id of each agent that holds back its votes to the proposers' public keys. */

@@ -4,7 +4,7 @@
  */
 import type { Hex } from '#shared/hex'
 import type { OwnTransaction } from '#shared/chain/lookups'
-import { loadJson, saveJson } from '../browserStorage'
+import { loadJson, saveJson } from '../browserStorage.ts'
 
 const STORAGE_KEY = 'quorumble.awaitedTransactions'
 /**

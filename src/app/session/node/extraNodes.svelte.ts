@@ -8,7 +8,7 @@ import type { ApiResult } from '#shared/apiResult'
 import type { Backend, Connection } from '#shared/workers/client'
 import { messageOf } from '#shared/text/errorMessage'
 import { castMemberOf } from '#shared/social/bots'
-import { NodeState } from '../nodeState.svelte'
+import { NodeState } from '../nodeState.svelte.ts'
 
 /**
  * Maximum number of extra nodes per tab. Each worker needs about 40 MB and verifies signatures

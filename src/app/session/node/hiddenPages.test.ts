@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { suspendsHiddenPages } from './hiddenPages'
+import { suspendsHiddenPages } from './hiddenPages.ts'
 
 it.each([
   ['an Android phone', 'Mozilla/5.0 (Linux; Android 10; K) Chrome/140.0.0.0 Mobile Safari/537.36', 5, true],

@@ -1,7 +1,7 @@
 /** Imports a key file, into the running node or into the agent that this tab starts next. */
 import type { ImportedKey, ImportResult } from '#shared/api'
 import { callOnce } from '#shared/workers/client'
-import type { Session } from '../session.svelte'
+import type { Session } from '../session.svelte.ts'
 
 /**
  * A running node restarts as the imported agent, so that the stored key is always the one on the screen.

@@ -1,7 +1,7 @@
 import type { NodeApi } from '#shared/api'
 import type { ApiResult } from '#shared/apiResult'
-import type { NodeState } from '../nodeState.svelte'
-import { sessionText } from '../../i18n/shell/session'
+import type { NodeState } from '../nodeState.svelte.ts'
+import { sessionText } from '../../i18n/shell/session.ts'
 
 export const NOT_A_NODE: ApiResult<never> = {
   ok: false,

@@ -4,7 +4,7 @@
  */
 import type { KeyProtection, LockedFailure } from '#shared/api'
 import type { ApiResult } from '#shared/apiResult'
-import type { NodeClient } from './nodeClient'
+import type { NodeClient } from './nodeClient.ts'
 
 export class NodeKey {
   /** How the running node's key is protected on this device, or null if not yet known. */

@@ -1,7 +1,7 @@
 /** Decides whether this tab runs a light or a full node. */
-import type { Bootstrap } from '../bootstrap'
-import type { SessionEnvironment } from '../environment'
-import { largeStateOf } from './startOptions'
+import type { Bootstrap } from '../bootstrap.ts'
+import type { SessionEnvironment } from '../environment.ts'
+import { largeStateOf } from './startOptions.ts'
 
 export class NodeRole {
   /** The network of the last class that this page has found, or null if it has found none. */

@@ -1,8 +1,8 @@
 /** The worker in which this tab's node runs, from its preloading to its termination. */
 import type { NodeApi } from '#shared/api'
 import type { Connection } from '#shared/workers/client'
-import type { SessionEnvironment } from '../environment'
-import { PendingRequests } from './nodeClient'
+import type { SessionEnvironment } from '../environment.ts'
+import { PendingRequests } from './nodeClient.ts'
 
 /**
  * How long to wait for the worker to stop. Closing the store and telling peers that the node is

@@ -1,6 +1,6 @@
 /** Tells this tab's nodes when the page is hidden, and has them step aside if it may then be suspended. */
-import type { ExtraNodes } from './extraNodes.svelte'
-import type { NodeClient } from './nodeClient'
+import type { ExtraNodes } from './extraNodes.svelte.ts'
+import type { NodeClient } from './nodeClient.ts'
 
 interface TabNodes extends NodeClient {
   readonly extras: ExtraNodes | null

@@ -3,7 +3,7 @@ import { IMPORT_ROLLED_BACK, type ImportedNode, type ImportResult, type NodeApi 
 import type { ApiResult } from '#shared/apiResult'
 import { callOnce } from '#shared/workers/client'
 import type { ConflictRule } from '#shared/views/room'
-import type { Session } from '../session.svelte'
+import type { Session } from '../session.svelte.ts'
 
 /**
  * Imports a node from a file, using a temporary worker if this tab is not a node. A node that is

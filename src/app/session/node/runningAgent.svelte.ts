@@ -2,8 +2,8 @@
 import type { ApiResult } from '#shared/apiResult'
 import type { Hex } from '#shared/hex'
 import type { Status } from '#shared/views/status'
-import type { AgentPrograms, RememberedProgram } from './agentPrograms'
-import { NOT_A_NODE, type NodeClient } from './nodeClient'
+import type { AgentPrograms, RememberedProgram } from './agentPrograms.ts'
+import { NOT_A_NODE, type NodeClient } from './nodeClient.ts'
 
 export class RunningAgent {
   /** The stored program of each agent in this browser. Null until the first start. */

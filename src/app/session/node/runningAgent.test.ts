@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import type { NodeApi } from '#shared/api'
 import type { Status } from '#shared/views/status'
-import { AgentPrograms } from './agentPrograms'
-import type { NodeClient } from './nodeClient'
-import { RunningAgent } from './runningAgent.svelte'
+import { AgentPrograms } from './agentPrograms.ts'
+import type { NodeClient } from './nodeClient.ts'
+import { RunningAgent } from './runningAgent.svelte.ts'
 
 it('holds back the same proposers after a reload, for the same agent only, until the user stops', () => {
   const items = new Map<string, string>()

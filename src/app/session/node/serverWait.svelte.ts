@@ -2,7 +2,7 @@
  * Decides how long a starting tab waits for its server. Without the server's answer the tab would
  * found a second network, so only the user can end the wait, unless a link has named the room.
  */
-import type { KeepWaiting, ServerProblem } from '../bootstrap'
+import type { KeepWaiting, ServerProblem } from '../bootstrap.ts'
 
 /**
  * How long a tab with a room link waits for the page's own server. The link is enough to join, and

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { ServerWait } from './serverWait.svelte'
+import { ServerWait } from './serverWait.svelte.ts'
 
 const OWN = { cause: 'unavailable', kind: 'own', address: 'host', status: 502 } as const
 const DEFAULT_ROOM = { ...OWN, kind: 'default-room' } as const

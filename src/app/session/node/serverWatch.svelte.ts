@@ -4,8 +4,8 @@
  * not know. The node cannot detect either case, because it only looks for peers of its own network.
  */
 import type { Hex } from '#shared/hex'
-import type { Bootstrap } from '../bootstrap'
-import type { Room } from '../settings.svelte'
+import type { Bootstrap } from '../bootstrap.ts'
+import type { Room } from '../settings.svelte.ts'
 
 /**
  * How often the server is polled. The interval is short enough that a waiting user soon sees a

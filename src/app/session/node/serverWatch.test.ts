@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { NO_SERVER, type Bootstrap } from '../bootstrap'
-import { ServerWatch } from './serverWatch.svelte'
+import { NO_SERVER, type Bootstrap } from '../bootstrap.ts'
+import { ServerWatch } from './serverWatch.svelte.ts'
 
 const RELAY = '/ip4/127.0.0.1/tcp/8080/ws/p2p/old'
 const SERVER: Bootstrap = { ...NO_SERVER, networkId: 'aa', relays: [RELAY], rules: 4 }

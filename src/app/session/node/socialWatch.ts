@@ -3,7 +3,7 @@
  * that data is expensive for the node to compute.
  */
 import { untrack } from 'svelte'
-import type { NodeClient } from './nodeClient'
+import type { NodeClient } from './nodeClient.ts'
 
 export class SocialWatch {
   readonly #node: NodeClient

@@ -8,10 +8,10 @@
  * identity up to a tab that wants it, so a tab that reloads or opens gets the same agent as ever.
  */
 import type { Status } from '#shared/views/status'
-import type { Session } from '../session.svelte'
-import { ExtraNodes, MAX_EXTRA_NODES, type ExtraNode } from './extraNodes.svelte'
-import { loadStoredNodes, rememberNode } from './storedNodes'
-import type { TabNode } from './tabNode.svelte'
+import type { Session } from '../session.svelte.ts'
+import { ExtraNodes, MAX_EXTRA_NODES, type ExtraNode } from './extraNodes.svelte.ts'
+import { loadStoredNodes, rememberNode } from './storedNodes.ts'
+import type { TabNode } from './tabNode.svelte.ts'
 
 /** How often the room and each stand-in are checked. A hidden tab gets no updates that it could react to. */
 const POLL_INTERVAL_MS = 500

@@ -4,8 +4,8 @@
  */
 import type { StartOptions } from '#shared/api'
 import type { Hex } from '#shared/hex'
-import type { Bootstrap } from '../bootstrap'
-import type { Settings } from '../settings.svelte'
+import type { Bootstrap } from '../bootstrap.ts'
+import type { Settings } from '../settings.svelte.ts'
 
 type NetworkOptions = Pick<
   StartOptions,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { databaseName } from '#platform/browser/databaseName'
-import { StoredBots } from './storedBots'
+import { StoredBots } from './storedBots.ts'
 
 const [ROOM, OTHER_ROOM] = ['a', 'b'].map(digit => digit.repeat(64))
 const TAB = databaseName(ROOM, 0)

@@ -4,7 +4,7 @@
  */
 import type { Hex } from '#shared/hex'
 import { databaseName, databasePrefix, MAX_SLOTS } from '#platform/browser/databaseName'
-import { loadFields, saveFields } from '../browserStorage'
+import { loadFields, saveFields } from '../browserStorage.ts'
 
 /**
  * `bots` maps each stored identity (`StartOptions.place`) to its bot. `serverRoom` is the last room whose server ran

@@ -1,7 +1,7 @@
 /** Lists the full nodes that this browser's tabs have run, so that an open tab can stand in for a closed one. */
 import type { Hex } from '#shared/hex'
 import { databasePrefix } from '#platform/browser/databaseName'
-import { browserStorage, loadFields, saveFields, saveJson } from '../browserStorage'
+import { browserStorage, loadFields, saveFields, saveJson } from '../browserStorage.ts'
 
 /** Maps each stored identity (`StartOptions.place`) to its public key. */
 const STORAGE_KEY = 'quorumble.extraNodes'

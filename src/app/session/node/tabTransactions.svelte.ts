@@ -4,9 +4,9 @@ import type { ApiResult } from '#shared/apiResult'
 import type { Submission } from '#shared/chain/intents'
 import type { OwnTransaction } from '#shared/chain/lookups'
 import type { ResubmissionReport } from '#shared/chain/resubmission'
-import { browserStorage } from '../browserStorage'
-import { AwaitedTransactions } from './awaitedTransactions'
-import type { NodeClient } from './nodeClient'
+import { browserStorage } from '../browserStorage.ts'
+import { AwaitedTransactions } from './awaitedTransactions.ts'
+import type { NodeClient } from './nodeClient.ts'
 
 interface RejoiningNode extends NodeClient {
   rejoin(where: 'chain'): Promise<void>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { TabTransactions } from './tabTransactions.svelte'
+import { TabTransactions } from './tabTransactions.svelte.ts'
 
 const PENDING = { id: 'ab', status: 'pending', tentative: null, byAgent: false, transaction: { kind: 'transfer' } }
 const FINAL = { ...PENDING, status: 'final' }

@@ -1,6 +1,6 @@
 /** Which lessons and exercises the student has done in this browser, and which comes next. */
 import { browserStorage, loadFields, saveFields } from '#app/session/browserStorage'
-import { Progress } from './progress.svelte'
+import { Progress } from './progress.svelte.ts'
 import {
   EXERCISE_PART,
   FIRST_HOUR,
@@ -9,7 +9,7 @@ import {
   type CourseEntry,
   type CourseStep,
   type LessonEntry
-} from './outline'
+} from './outline.ts'
 
 const LESSONS_KEY = 'quorumble.lessons'
 const ENTRIES: readonly CourseEntry[] = [...LESSONS, ...EXERCISE_PART.exercises]

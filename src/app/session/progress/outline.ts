@@ -1,7 +1,7 @@
 /** The order of the course, and the addresses and stored names of its lessons and exercises. */
 import { EXERCISES, type ExerciseId } from '#shared/workbench/exercises'
 import { outlineText } from '#app/i18n/course/outline'
-import { FIRST_HOUR_QUERY } from '../navigation/firstHourQuery'
+import { FIRST_HOUR_QUERY } from '../navigation/firstHourQuery.ts'
 
 export type LessonSlug = keyof typeof outlineText.lessons
 export type PartName = keyof typeof outlineText.parts

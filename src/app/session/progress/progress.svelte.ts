@@ -2,7 +2,7 @@
  * Stores which levels or lessons the user has completed in this browser. Each completion has a
  * score: the number of moves used for a level, and 1 for a lesson.
  */
-import { browserStorage, loadFields, saveFields } from '../browserStorage'
+import { browserStorage, loadFields, saveFields } from '../browserStorage.ts'
 
 export class Progress {
   #scores = $state.raw<ReadonlyMap<string, number>>(new Map())

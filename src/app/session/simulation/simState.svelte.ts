@@ -4,8 +4,8 @@
  */
 import type { SimNodeView, SimStart, SimUpdate } from '#shared/api'
 import type { FamilyRules } from '#shared/views/room'
-import { simulatedAvatarAt, type Avatar } from '../avatars/avatars'
-import { NodeState } from '../nodeState.svelte'
+import { simulatedAvatarAt, type Avatar } from '../avatars/avatars.ts'
+import { NodeState } from '../nodeState.svelte.ts'
 
 /**
  * The settings of the default simulation. It is fast enough that a new visitor sees a block within

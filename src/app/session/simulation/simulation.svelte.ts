@@ -7,8 +7,8 @@ import type { ApiFailure } from '#shared/apiResult'
 import type { Connection } from '#shared/workers/client'
 import type { FamilyRules } from '#shared/views/room'
 import { messageOf } from '#shared/text/errorMessage'
-import type { SessionEnvironment } from '../environment'
-import { DEFAULT_RULES, DEFAULT_SIMULATION, SimState } from './simState.svelte'
+import type { SessionEnvironment } from '../environment.ts'
+import { DEFAULT_RULES, DEFAULT_SIMULATION, SimState } from './simState.svelte.ts'
 
 export class Simulation {
   view = $state.raw<SimState>(null!)

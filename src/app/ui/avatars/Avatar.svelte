@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { useAvatars } from '../../session/appContext'
-  import type { Avatar as AvatarData } from '../../session/avatars/avatars'
+  import { useAvatars } from '../../session/appContext.ts'
+  import type { Avatar as AvatarData } from '../../session/avatars/avatars.ts'
 
   /**
    * A node's avatar. Eyes need a size of at least 28 px, so callers omit them on smaller avatars.

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Avatar from '../avatars/Avatar.svelte'
-  import { COLOUR, flatten, HEIGHT, WIDTH } from './marks'
-  import type { Mark, Marks } from './marks'
+  import { COLOUR, flatten, HEIGHT, WIDTH } from './marks.ts'
+  import type { Mark, Marks } from './marks.ts'
 
   /** Draws marks so that they fill their container. The container describes them to a screen reader. */
   let { marks, width = WIDTH, height = HEIGHT }: { marks: Marks; width?: number; height?: number } = $props()

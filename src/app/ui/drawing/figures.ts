@@ -9,10 +9,10 @@
  *    that of a defence.
  * 4. Different things look different, so no two messages share a signature.
  */
-import { drawingText as text } from '../../i18n/ui/drawings'
-import type { Avatar } from '../../session/avatars/avatars'
-import { between, box, COLOUR, disc, face, faded, group, label, line, moved, note, path, placeInGrid } from './marks'
-import type { Marks, Paint, Point } from './marks'
+import { drawingText as text } from '../../i18n/ui/drawings.ts'
+import type { Avatar } from '../../session/avatars/avatars.ts'
+import { between, box, COLOUR, disc, face, faded, group, label, line, moved, note, path, placeInGrid } from './marks.ts'
+import type { Marks, Paint, Point } from './marks.ts'
 
 export const CARD: Paint = { fill: COLOUR.card, stroke: COLOUR.edge, width: 1 }
 /** The outline of something that is missing. */

@@ -2,7 +2,7 @@
  * A drawing as data: a list of marks, which Drawing.svelte turns into SVG. Lessons and classes describe their pictures
  * this way, so that a test can read them without a browser.
  */
-import type { Avatar } from '../../session/avatars/avatars'
+import type { Avatar } from '../../session/avatars/avatars.ts'
 
 /** A drawing is this many units wide, which are pixels on a phone. It is scaled as a whole. */
 export const WIDTH = 340

@@ -1,8 +1,8 @@
 /** Everyday objects for the lessons' drawings. Each is drawn around the given point. */
-import { portrait, solid } from './figures'
-import type { Member } from './figures'
-import { box, COLOUR, disc, group, label, line, moved, path } from './marks'
-import type { Marks, Point } from './marks'
+import { portrait, solid } from './figures.ts'
+import type { Member } from './figures.ts'
+import { box, COLOUR, disc, group, label, line, moved, path } from './marks.ts'
+import type { Marks, Point } from './marks.ts'
 
 export const GOLD = '#ffd23f'
 /** The fill of something that belongs to nobody in particular. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { agentText } from '#app/i18n/agent/agent'
-  import type { EditorProblem } from './editorProblem'
-  import type { ObjectHelp } from './memberCompletion'
+  import type { EditorProblem } from './editorProblem.ts'
+  import type { ObjectHelp } from './memberCompletion.ts'
   import { VERBATIM } from '#app/ui/verbatim'
 
   /**

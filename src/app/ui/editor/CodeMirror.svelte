@@ -34,11 +34,11 @@
   import { tags } from '@lezer/highlight'
   import { INVISIBLE } from '#shared/workbench/workbenchText'
   import { codeEditorText } from '#app/i18n/agent/codeEditor'
-  import type { EditorProblem } from './editorProblem'
-  import { memberCompletion, type ObjectHelp } from './memberCompletion'
+  import type { EditorProblem } from './editorProblem.ts'
+  import { memberCompletion, type ObjectHelp } from './memberCompletion.ts'
   import SearchBar from './SearchBar.svelte'
-  import { syntaxErrorLines } from './syntaxErrors'
-  import { tabIndentation } from './tabIndentation'
+  import { syntaxErrorLines } from './syntaxErrors.ts'
+  import { tabIndentation } from './tabIndentation.ts'
 
   /**
    * Wraps CodeMirror in a shadow root to satisfy the content security policy. Inside a shadow root,

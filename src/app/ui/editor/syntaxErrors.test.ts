@@ -2,7 +2,7 @@ import { javascript } from '@codemirror/lang-javascript'
 import { ensureSyntaxTree, syntaxTree } from '@codemirror/language'
 import { EditorState } from '@codemirror/state'
 import { expect, it } from 'vitest'
-import { syntaxErrorLines } from './syntaxErrors'
+import { syntaxErrorLines } from './syntaxErrors.ts'
 
 const opened = (doc: string) => EditorState.create({ doc, extensions: javascript() })
 function parsed(doc: string): EditorState {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { viewerText as text } from '#app/i18n/lab/workbenchViewer'
   import Panel from '../../lab/Panel.svelte'
-  import type { RunPlayback } from './runPlayback.svelte'
+  import type { RunPlayback } from './runPlayback.svelte.ts'
 
   /** The run's faults, numbered as in the diagram. Selecting one goes to its first effect. */
   let { playback }: { playback: RunPlayback } = $props()

@@ -2,7 +2,7 @@
   import { viewerText } from '#app/i18n/lab/workbenchViewer'
   import Panel from '../../lab/Panel.svelte'
   import MessageText from './MessageText.svelte'
-  import type { RunPlayback } from './runPlayback.svelte'
+  import type { RunPlayback } from './runPlayback.svelte.ts'
 
   /** The selected message: its fields, its fate, and links to the steps at its ends. */
   let { playback, index, onleave }: { playback: RunPlayback; index: number; onleave: (step: number) => void } = $props()

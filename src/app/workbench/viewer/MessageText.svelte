@@ -2,7 +2,7 @@
   import type { TracedMessage } from '#shared/workbench/workbench'
   import { alterationOf } from '#shared/workbench/workbenchText'
   import { viewerText } from '#app/i18n/lab/workbenchViewer'
-  import { messageLines } from './narration'
+  import { messageLines } from './narration.ts'
 
   /** The fields of a message. An altered message appears beside its original. */
   let { message }: { message: TracedMessage } = $props()

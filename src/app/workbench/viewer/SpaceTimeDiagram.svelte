@@ -2,11 +2,11 @@
   import { labText } from '#app/i18n/lab/lab'
   import { viewerText as text } from '#app/i18n/lab/workbenchViewer'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
-  import { drawing } from '../../lab/diagram/canvas'
-  import { AXIS_PX, Geometry, INSET_PX } from './geometry'
-  import { MARKS, typeMark } from './marks'
-  import { paintRun } from './painter'
-  import type { RunPlayback } from './runPlayback.svelte'
+  import { drawing } from '../../lab/diagram/canvas.ts'
+  import { AXIS_PX, Geometry, INSET_PX } from './geometry.ts'
+  import { MARKS, typeMark } from './marks.ts'
+  import { paintRun } from './painter.ts'
+  import type { RunPlayback } from './runPlayback.svelte.ts'
 
   /** The lanes of a run with their legend. A tap selects a step, message or fault, and a drag pans. */
   let { playback }: { playback: RunPlayback } = $props()

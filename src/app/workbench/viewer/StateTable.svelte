@@ -2,7 +2,7 @@
   import { viewerText as text } from '#app/i18n/lab/workbenchViewer'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import Panel from '../../lab/Panel.svelte'
-  import type { RunPlayback } from './runPlayback.svelte'
+  import type { RunPlayback } from './runPlayback.svelte.ts'
 
   /** Every instance's disk and state side by side, with the current step's changes marked. */
   let { playback }: { playback: RunPlayback } = $props()

@@ -2,8 +2,8 @@
   import { viewerText } from '#app/i18n/lab/workbenchViewer'
   import Panel from '../../lab/Panel.svelte'
   import MessageText from './MessageText.svelte'
-  import { changedPart, describeStep } from './narration'
-  import type { RunPlayback } from './runPlayback.svelte'
+  import { changedPart, describeStep } from './narration.ts'
+  import type { RunPlayback } from './runPlayback.svelte.ts'
 
   /** What the current step's handler received and did. */
   let { playback, onmessage }: { playback: RunPlayback; onmessage: (index: number) => void } = $props()

@@ -1,9 +1,9 @@
 /** Where the lanes, steps, faults and messages of a run lie on the canvas, and what a tap selects. */
 import type { TracedMessage } from '#shared/workbench/workbench'
-import type { Point } from '../../lab/diagram/layout'
-import { interpolate } from '../../lab/diagram/shapes'
-import type { RunModel } from './runModel'
-import { FLIGHT } from './stepAxis'
+import type { Point } from '../../lab/diagram/layout.ts'
+import { interpolate } from '../../lab/diagram/shapes.ts'
+import type { RunModel } from './runModel.ts'
+import { FLIGHT } from './stepAxis.ts'
 
 /** The space at both ends of the lanes, for the marks of the first and the last step. */
 export const INSET_PX = 14

@@ -1,8 +1,8 @@
 /** The marks of a workbench run, which the diagram and its legend share. */
-import type { Point } from '../../lab/diagram/layout'
-import type { Palette } from '../../lab/diagram/palette'
-import { bead, cross, FULL_TURN, line, tick } from '../../lab/diagram/shapes'
-import { BLOCK, FINAL_VOTE, VOTE } from '../../lab/moment'
+import type { Point } from '../../lab/diagram/layout.ts'
+import type { Palette } from '../../lab/diagram/palette.ts'
+import { bead, cross, FULL_TURN, line, tick } from '../../lab/diagram/shapes.ts'
+import { BLOCK, FINAL_VOTE, VOTE } from '../../lab/moment.ts'
 
 /** The colours of message types in the light and the dark theme. Red and green are for decisions. */
 const TYPE_COLOURS = [

@@ -2,7 +2,7 @@
 import { callOf, head, notation, unsigned } from '#shared/workbench/workbenchText'
 import { capitalise } from '#app/i18n/format'
 import { viewerText } from '#app/i18n/lab/workbenchViewer'
-import type { RunModel } from './runModel'
+import type { RunModel } from './runModel.ts'
 
 /** A value up to this length is shown whole when it changes, which takes about a line. */
 const WHOLE_VALUE_LENGTH = 24

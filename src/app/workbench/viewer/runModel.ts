@@ -1,6 +1,6 @@
 /** What the viewer works out from a trace: lanes, causes, decisions, outages and the nodes' state. */
 import type { Operation, RunTrace, TracedMessage } from '#shared/workbench/workbench'
-import { StepAxis } from './stepAxis'
+import { StepAxis } from './stepAxis.ts'
 
 export type StepSize = 'cause' | 'event' | 'node' | 'decision'
 export type Fate = 'received' | 'lost' | 'missed' | 'pending'

@@ -1,6 +1,6 @@
 /** The viewer's position in a run: the current step, the selection and the visible part of the axis. */
-import { Playhead } from '../../lab/playhead.svelte'
-import type { RunModel, StepSize } from './runModel'
+import { Playhead } from '../../lab/playhead.svelte.ts'
+import type { RunModel, StepSize } from './runModel.ts'
 
 /** A run opens whole if that leaves each step at least this width. */
 const MIN_WHOLE_PX = 2.5

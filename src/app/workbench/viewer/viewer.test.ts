@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { RunTrace, Step, TracedMessage } from '#shared/workbench/workbench'
-import { Geometry } from './geometry'
-import { changedPart, describeStep, messageLines } from './narration'
-import { RunModel } from './runModel'
-import { RunPlayback } from './runPlayback.svelte'
+import { Geometry } from './geometry.ts'
+import { changedPart, describeStep, messageLines } from './narration.ts'
+import { RunModel } from './runModel.ts'
+import { RunPlayback } from './runPlayback.svelte.ts'
 
 const step = (at: number, instance: number, event: Step['event'], rest: Partial<Step> = {}): Step => ({
   ...{ at, instance, event, decisions: [], timers: [], output: [], changes: {}, isCause: true },

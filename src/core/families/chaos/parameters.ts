@@ -1,12 +1,12 @@
 /** The configurable parameters of the chaos family and their defaults. */
-import { decode, decodeTrusted, encode } from '../../encoding/codec'
-import { MAX_PARAMETER_BYTES } from '../../limits'
-import { fail } from '../../result'
-import type { Failure } from '../../result'
-import type { ChainConfig } from '../../schema'
-import { ContainerType, UintNumberType } from '../../encoding/ssz'
-import type { ValueOf } from '../../encoding/ssz'
-import { MAX_TASTE_SLOTS } from '../../opinions/blockEvaluation'
+import { decode, decodeTrusted, encode } from '../../encoding/codec.ts'
+import { MAX_PARAMETER_BYTES } from '../../limits.ts'
+import { fail } from '../../result.ts'
+import type { Failure } from '../../result.ts'
+import type { ChainConfig } from '../../schema.ts'
+import { ContainerType, UintNumberType } from '../../encoding/ssz.ts'
+import type { ValueOf } from '../../encoding/ssz.ts'
+import { MAX_TASTE_SLOTS } from '../../opinions/blockEvaluation.ts'
 
 const U8 = new UintNumberType(1)
 const U32 = new UintNumberType(4)

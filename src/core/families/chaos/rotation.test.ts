@@ -1,9 +1,9 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { compareBytes, toHex, u32le } from '../../encoding/bytes'
-import { taggedHash } from '../../crypto/hash'
-import { CYCLE_START_POINTER, ticketOf, rankProducers } from './rotation'
-import type { Cycle } from './rotation'
+import { compareBytes, toHex, u32le } from '../../encoding/bytes.ts'
+import { taggedHash } from '../../crypto/hash.ts'
+import { CYCLE_START_POINTER, ticketOf, rankProducers } from './rotation.ts'
+import type { Cycle } from './rotation.ts'
 
 const keyOf = (number: number) => taggedHash('test-key', u32le(number))
 const keys = (count: number) => Array.from({ length: count }, (_, i) => keyOf(i))

@@ -9,12 +9,12 @@
  * therefore ranks first exactly once in it, however many others join or leave. Using the height
  * modulo the number of producers would shift every producer whenever that number changed.
  */
-import { compareBytes } from '../../encoding/bytes'
-import { taggedHash } from '../../crypto/hash'
-import { ByteVectorType, ContainerType, UintNumberType } from '../../encoding/ssz'
-import type { ValueOf } from '../../encoding/ssz'
-import { byTicket } from '../common'
-import type { RankedProposer } from '../family'
+import { compareBytes } from '../../encoding/bytes.ts'
+import { taggedHash } from '../../crypto/hash.ts'
+import { ByteVectorType, ContainerType, UintNumberType } from '../../encoding/ssz.ts'
+import type { ValueOf } from '../../encoding/ssz.ts'
+import { byTicket } from '../common.ts'
+import type { RankedProposer } from '../family.ts'
 
 const Bytes32 = new ByteVectorType(32)
 

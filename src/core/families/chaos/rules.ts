@@ -8,10 +8,10 @@
  * docs/reference/flawed-rules.md shows what fails if personalities may approve invalid blocks or
  * reject valid ones indefinitely.
  */
-import { decodeTrusted, encode } from '../../encoding/codec'
-import type { AgentRecord, ChainConfig, Genesis } from '../../schema'
-import type { WorldState } from '../../state/worldState'
-import { SETTLING_BLOCKS } from '../../limits'
+import { decodeTrusted, encode } from '../../encoding/codec.ts'
+import type { AgentRecord, ChainConfig, Genesis } from '../../schema.ts'
+import type { WorldState } from '../../state/worldState.ts'
+import { SETTLING_BLOCKS } from '../../limits.ts'
 import {
   checkKnownRank,
   eligibleAgents,
@@ -20,9 +20,9 @@ import {
   NO_CLAIM,
   cachePerParent,
   slotAfterStart
-} from '../common'
-import type { Family, FamilyModule, RankedProposer, RoundClock } from '../family'
-import { checkGridTimestamp, firstGridTimestamp } from '../grid'
+} from '../common.ts'
+import type { Family, FamilyModule, RankedProposer, RoundClock } from '../family.ts'
+import { checkGridTimestamp, firstGridTimestamp } from '../grid.ts'
 import {
   checkParameters,
   DEFAULT_INTERVAL_MS,
@@ -30,8 +30,8 @@ import {
   encodeParameters,
   Parameters,
   parametersOf
-} from './parameters'
-import { Cycle, CYCLE_START_POINTER, rankProducers } from './rotation'
+} from './parameters.ts'
+import { Cycle, CYCLE_START_POINTER, rankProducers } from './rotation.ts'
 
 /** The number that identifies this family in a chain configuration. */
 const FAMILY_CHAOS = 1

@@ -1,10 +1,10 @@
 import { createPublicKey, verify } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { fromHex } from '../../encoding/bytes'
-import { ECVRF } from '../../crypto/vrfScheme'
+import { fromHex } from '../../encoding/bytes.ts'
+import { ECVRF } from '../../crypto/vrfScheme.ts'
 import { referenceTaggedHash, u32 } from '#scripts/test/referenceHash'
-import { chaosVectors } from './testing/vectors'
+import { chaosVectors } from './testing/vectors.ts'
 
 const FILE = new URL('../../../../vectors/chaos.json', import.meta.url)
 /**

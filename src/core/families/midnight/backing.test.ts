@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { rootEntry } from '../../chain/blockTree'
-import { executeBlock } from '../../chain/execute'
-import { checkGenesis, playgroundConfig } from '../../chain/genesis'
-import { equalBytes, u32le, utf8 } from '../../encoding/bytes'
-import { ENDORSEMENT_BLOCKS, MAX_ENDORSEMENTS, MAX_MEMES } from '../../limits'
-import { ConfigurePayload } from '../../schema'
-import { endorsementsOf, withVerdict } from '../../state/endorsements'
+import { rootEntry } from '../../chain/blockTree.ts'
+import { executeBlock } from '../../chain/execute.ts'
+import { checkGenesis, playgroundConfig } from '../../chain/genesis.ts'
+import { equalBytes, u32le, utf8 } from '../../encoding/bytes.ts'
+import { ENDORSEMENT_BLOCKS, MAX_ENDORSEMENTS, MAX_MEMES } from '../../limits.ts'
+import { ConfigurePayload } from '../../schema.ts'
+import { endorsementsOf, withVerdict } from '../../state/endorsements.ts'
 import {
   memeAt,
   memeId,
@@ -14,14 +14,14 @@ import {
   REACTION_DISLIKE,
   REACTION_LIKE,
   REACTION_LOVE
-} from '../../state/memes'
-import { checkWitness, makeWitness } from '../../state/witness'
-import { compose, makeBlock } from '../../testing/network'
-import { Room } from '../../testing/room'
-import { TX_CONFIGURE } from '../../transactions/dispatcher'
-import { lowestTicketFirst, settledAgents } from '../common'
-import { lendersOf } from './backing'
-import { midnight, MODE_BACKED } from './rules'
+} from '../../state/memes.ts'
+import { checkWitness, makeWitness } from '../../state/witness.ts'
+import { compose, makeBlock } from '../../testing/network.ts'
+import { Room } from '../../testing/room.ts'
+import { TX_CONFIGURE } from '../../transactions/dispatcher.ts'
+import { lowestTicketFirst, settledAgents } from '../common.ts'
+import { lendersOf } from './backing.ts'
+import { midnight, MODE_BACKED } from './rules.ts'
 
 const BACKED = playgroundConfig(midnight.defaultConfig(MODE_BACKED))
 const PROPOSERS = 4

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { referenceTaggedHash, u32 } from '#scripts/test/referenceHash'
-import { backingVectors } from '../../testing/backingVectors'
+import { backingVectors } from '../../testing/backingVectors.ts'
 
 const FILE = new URL('../../../../vectors/backing.json', import.meta.url)
 /** `UPDATE_VECTORS=1` rewrites the file. Do that only for a deliberate protocol change. */

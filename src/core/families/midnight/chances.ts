@@ -1,6 +1,6 @@
 /** What backing (R22) is worth to each proposer, for views and agents. No rule depends on these fractions. */
-import { BACKING_POINTS, pointsOf } from './backing'
-import type { Lender } from './backing'
+import { BACKING_POINTS, pointsOf } from './backing.ts'
+import type { Lender } from './backing.ts'
 
 export interface Chances {
   /** The number of tickets in the draw: one for each proposer, and one for each lender up to as many again. */

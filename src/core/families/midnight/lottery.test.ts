@@ -1,9 +1,9 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { compareBytes, toHex, u32le } from '../../encoding/bytes'
-import { encode } from '../../encoding/codec'
-import { taggedHash } from '../../crypto/hash'
-import { drawLeader, leaderDraw, LeaderMemory, NO_LEADER } from './lottery'
+import { compareBytes, toHex, u32le } from '../../encoding/bytes.ts'
+import { encode } from '../../encoding/codec.ts'
+import { taggedHash } from '../../crypto/hash.ts'
+import { drawLeader, leaderDraw, LeaderMemory, NO_LEADER } from './lottery.ts'
 
 const keys = Array.from({ length: 8 }, (_, i) => taggedHash('test-key', u32le(i))).sort(compareBytes)
 const seedAt = (i: number) => taggedHash('seed', u32le(i))

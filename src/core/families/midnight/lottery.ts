@@ -8,10 +8,10 @@
  * beacon value selects from the candidates in the state *before* h. The winner is stored as the
  * leader of h + 2 (`LeaderMemory`).
  */
-import { compareBytes } from '../../encoding/bytes'
-import { taggedHash } from '../../crypto/hash'
-import { ByteVectorType, ContainerType } from '../../encoding/ssz'
-import type { ValueOf } from '../../encoding/ssz'
+import { compareBytes } from '../../encoding/bytes.ts'
+import { taggedHash } from '../../crypto/hash.ts'
+import { ByteVectorType, ContainerType } from '../../encoding/ssz.ts'
+import type { ValueOf } from '../../encoding/ssz.ts'
 
 const Bytes32 = new ByteVectorType(32)
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { toHex } from '../../encoding/bytes'
-import { playgroundConfig } from '../../chain/genesis'
-import { createNetwork, makeBlock } from '../../testing/network'
-import { midnight } from './rules'
+import { toHex } from '../../encoding/bytes.ts'
+import { playgroundConfig } from '../../chain/genesis.ts'
+import { createNetwork, makeBlock } from '../../testing/network.ts'
+import { midnight } from './rules.ts'
 
 it.each([
   ['lowestHash', 0],

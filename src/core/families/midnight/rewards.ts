@@ -6,11 +6,11 @@
  * All amounts are integer milli-units and every division rounds down. Remainders stay in the
  * treasury, so the supply never changes (S6).
  */
-import { compareBytes } from '../../encoding/bytes'
-import type { AgentRecord } from '../../schema'
-import { tierOf } from '../../state/stake'
-import type { Payout } from '../family'
-import type { MidnightParameters } from './parameters'
+import { compareBytes } from '../../encoding/bytes.ts'
+import type { AgentRecord } from '../../schema.ts'
+import { tierOf } from '../../state/stake.ts'
+import type { Payout } from '../family.ts'
+import type { MidnightParameters } from './parameters.ts'
 
 /**
  * The maximum number of reward recipients per block. The number is limited because each recipient

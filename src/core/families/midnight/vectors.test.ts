@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { fromHex } from '../../encoding/bytes'
-import { ECVRF } from '../../crypto/vrfScheme'
-import { midnightVectors } from '../../testing/midnightVectors'
+import { fromHex } from '../../encoding/bytes.ts'
+import { ECVRF } from '../../crypto/vrfScheme.ts'
+import { midnightVectors } from '../../testing/midnightVectors.ts'
 import { referenceTaggedHash, u32 } from '#scripts/test/referenceHash'
 
 const FILE = new URL('../../../../vectors/midnight.json', import.meta.url)

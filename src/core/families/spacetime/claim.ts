@@ -2,13 +2,13 @@
  * Defines the proof of disk space that a block header carries in its `claim` field in the spacetime
  * family.
  */
-import { decode } from '../../encoding/codec'
-import { HASH_BYTES } from '../../crypto/hash'
-import { MAX_CLAIM_BYTES } from '../../limits'
-import type { Header } from '../../schema'
-import { ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../../encoding/ssz'
-import type { ValueOf } from '../../encoding/ssz'
-import { memo } from '../../memo'
+import { decode } from '../../encoding/codec.ts'
+import { HASH_BYTES } from '../../crypto/hash.ts'
+import { MAX_CLAIM_BYTES } from '../../limits.ts'
+import type { Header } from '../../schema.ts'
+import { ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../../encoding/ssz.ts'
+import type { ValueOf } from '../../encoding/ssz.ts'
+import { memo } from '../../memo.ts'
 
 const U32 = new UintNumberType(4)
 const Bytes32 = new ByteVectorType(HASH_BYTES)

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { u32le } from '../../encoding/bytes'
-import { taggedHash } from '../../crypto/hash'
+import { u32le } from '../../encoding/bytes.ts'
+import { taggedHash } from '../../crypto/hash.ts'
 import {
   DAMPING,
   EASE_AFTER_WINDOWS,
@@ -16,7 +16,7 @@ import {
   retarget,
   scoreNumber,
   targetOf
-} from './difficulty'
+} from './difficulty.ts'
 
 const MAX = (1n << 256n) - 1n
 const U64 = (1n << 64n) - 1n

@@ -9,8 +9,8 @@
  * - The slot in which its owner may propose. On average, score · n / 2²⁵⁶ leaves score better. The
  *   slot is that number divided by three, so each slot has about three proofs at any network size.
  */
-import { ContainerType, UintBigintType, UintNumberType } from '../../encoding/ssz'
-import type { ValueOf } from '../../encoding/ssz'
+import { ContainerType, UintBigintType, UintNumberType } from '../../encoding/ssz.ts'
+import type { ValueOf } from '../../encoding/ssz.ts'
 
 /** The number of blocks between two difficulty adjustments. */
 export const RETARGET_BLOCKS = 100

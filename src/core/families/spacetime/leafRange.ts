@@ -2,7 +2,7 @@
  * Selects which entries (leaves) of a plot file are read for a proof-of-space challenge. See
  * sampling.ts for why the selection depends on the challenge.
  */
-import { taggedHash } from '../../crypto/hash'
+import { taggedHash } from '../../crypto/hash.ts'
 
 /**
  * A range of `count` consecutive entries (leaves) of a plot file. It begins at `start` and wraps

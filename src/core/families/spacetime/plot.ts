@@ -4,16 +4,16 @@
  * H("plot-leaf", owner, seed, i). This hash includes the owner's key, so no other agent can use the
  * leaf as a proof.
  */
-import { HASH_BYTES } from '../../crypto/hash'
-import { merklePath, merkleRoot, merkleTree, rootOf } from '../../encoding/merkle'
-import type { MerkleTree } from '../../encoding/merkle'
-import { LEAF_FUNCTION, PAGE_FUNCTION, PAGE_LEAVES } from '../../plots/leafFunctions'
-import { leafReader, leafRange } from '../../plots/leaves'
-import { allPlotPages } from '../../plots/pages'
-import { columnOf, leafOf, leavesPerValue } from '../../plots/challenge'
-import { scanLeaves } from '../../plots/scan'
-import { contiguousRuns } from './leafRange'
-import type { LeafRange } from './leafRange'
+import { HASH_BYTES } from '../../crypto/hash.ts'
+import { merklePath, merkleRoot, merkleTree, rootOf } from '../../encoding/merkle.ts'
+import type { MerkleTree } from '../../encoding/merkle.ts'
+import { LEAF_FUNCTION, PAGE_FUNCTION, PAGE_LEAVES } from '../../plots/leafFunctions.ts'
+import { leafReader, leafRange } from '../../plots/leaves.ts'
+import { allPlotPages } from '../../plots/pages.ts'
+import { columnOf, leafOf, leavesPerValue } from '../../plots/challenge.ts'
+import { scanLeaves } from '../../plots/scan.ts'
+import { contiguousRuns } from './leafRange.ts'
+import type { LeafRange } from './leafRange.ts'
 
 /**
  * A proof-of-space plot in memory. It holds the leaves, which are scanned for each challenge, and

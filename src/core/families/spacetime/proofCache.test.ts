@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { plotSeedAt } from '#agent/plotting'
-import { PAGE_FUNCTION } from '../../plots/leafFunctions'
-import { signerAt } from '../../testing/network'
-import { ProofCache } from './proofCache'
-import { plotRoot } from './plot'
+import { PAGE_FUNCTION } from '../../plots/leafFunctions.ts'
+import { signerAt } from '../../testing/network.ts'
+import { ProofCache } from './proofCache.ts'
+import { plotRoot } from './plot.ts'
 
 const { publicKey: owner } = signerAt(0)
 const plotAt = (number: number, leaves: number, root: Uint8Array) => ({

@@ -2,13 +2,13 @@
  * Caches the proofs of space that a miner finds in plots on disk. It merges them with the proofs
  * that the node finds in its own small in-memory plots.
  */
-import { compareBytes, equalBytes, cachedHex } from '../../encoding/bytes'
-import { GenerationMap } from '../../generationMap'
-import type { SharesPayload } from '../../schema'
-import { PAGE_FUNCTION } from '../../plots/leafFunctions'
-import { findShares } from './plot'
-import { createInMemoryProofSource, createPlotCache, scannablePlots } from './proofSource'
-import type { FoundProof, NumberedPlot, ProofSource } from './proofSource'
+import { compareBytes, equalBytes, cachedHex } from '../../encoding/bytes.ts'
+import { GenerationMap } from '../../generationMap.ts'
+import type { SharesPayload } from '../../schema.ts'
+import { PAGE_FUNCTION } from '../../plots/leafFunctions.ts'
+import { findShares } from './plot.ts'
+import { createInMemoryProofSource, createPlotCache, scannablePlots } from './proofSource.ts'
+import type { FoundProof, NumberedPlot, ProofSource } from './proofSource.ts'
 
 /**
  * A proof of space that a miner found on disk. The root is the Merkle root of the plot file that

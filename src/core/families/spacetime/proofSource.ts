@@ -3,13 +3,13 @@
  * the interface for small plots (proof data) that are recomputed in memory. A miner that stores
  * plots on disk implements the same interface.
  */
-import { compareBytes, equalBytes, toHex } from '../../encoding/bytes'
-import type { Plot } from '../../schema'
-import { bestProof, createPlot } from './plot'
-import type { PlotTree } from './plot'
-import { sampleLeafRange } from './leafRange'
-import { LEAF_FUNCTION, PAGE_FUNCTION, PAGE_LEAVES } from '../../plots/leafFunctions'
-import { columnOf } from '../../plots/challenge'
+import { compareBytes, equalBytes, toHex } from '../../encoding/bytes.ts'
+import type { Plot } from '../../schema.ts'
+import { bestProof, createPlot } from './plot.ts'
+import type { PlotTree } from './plot.ts'
+import { sampleLeafRange } from './leafRange.ts'
+import { LEAF_FUNCTION, PAGE_FUNCTION, PAGE_LEAVES } from '../../plots/leafFunctions.ts'
+import { columnOf } from '../../plots/challenge.ts'
 
 /**
  * The maximum number of plot entries (leaves) per owner that the node scans on its own thread. Such

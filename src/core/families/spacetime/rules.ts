@@ -8,17 +8,17 @@
  * Several owners may have a proof for the same slot. They propose before the slot starts, and
  * voting starts with the slot. Every validator has therefore seen the best block when it votes.
  */
-import { holdsStandbyRank } from '../../consensus/anchor'
-import { equalBytes, toHex } from '../../encoding/bytes'
-import { decode, decodeTrusted, encode } from '../../encoding/codec'
-import { rootFromPath } from '../../encoding/merkle'
-import { fail } from '../../result'
-import type { Failure } from '../../result'
-import type { ChainConfig, Genesis, Header, Plot } from '../../schema'
-import { ContainerType, UintNumberType } from '../../encoding/ssz'
-import type { ValueOf } from '../../encoding/ssz'
-import { provedPages } from '../../state/provedSpace'
-import type { WorldState } from '../../state/worldState'
+import { holdsStandbyRank } from '../../consensus/anchor.ts'
+import { equalBytes, toHex } from '../../encoding/bytes.ts'
+import { decode, decodeTrusted, encode } from '../../encoding/codec.ts'
+import { rootFromPath } from '../../encoding/merkle.ts'
+import { fail } from '../../result.ts'
+import type { Failure } from '../../result.ts'
+import type { ChainConfig, Genesis, Header, Plot } from '../../schema.ts'
+import { ContainerType, UintNumberType } from '../../encoding/ssz.ts'
+import type { ValueOf } from '../../encoding/ssz.ts'
+import { provedPages } from '../../state/provedSpace.ts'
+import type { WorldState } from '../../state/worldState.ts'
 import {
   eligibleAgents,
   familyDefaults,
@@ -30,9 +30,9 @@ import {
   cachePerParent,
   settledAgents,
   slotStart
-} from '../common'
-import type { Family, FamilyModule, PendingHeader, RoundClock, Turn } from '../family'
-import { decodeSpaceClaim, claimedScore, SpaceClaim } from './claim'
+} from '../common.ts'
+import type { Family, FamilyModule, PendingHeader, RoundClock, Turn } from '../family.ts'
+import { decodeSpaceClaim, claimedScore, SpaceClaim } from './claim.ts'
 import {
   effectiveDifficulty,
   expectedLeaves,
@@ -45,11 +45,11 @@ import {
   scoreNumber,
   SpaceMemory,
   targetOf
-} from './difficulty'
-import { MAX_SCANNED_LEAVES, createInMemoryProofSource } from './proofSource'
-import type { NumberedPlot, ProofSource } from './proofSource'
-import { PAGE_LEAVES } from '../../plots/leafFunctions'
-import { challengeOf, columnOf, leavesPerValue, scoreOf, leafWithTreeValue } from '../../plots/challenge'
+} from './difficulty.ts'
+import { MAX_SCANNED_LEAVES, createInMemoryProofSource } from './proofSource.ts'
+import type { NumberedPlot, ProofSource } from './proofSource.ts'
+import { PAGE_LEAVES } from '../../plots/leafFunctions.ts'
+import { challengeOf, columnOf, leavesPerValue, scoreOf, leafWithTreeValue } from '../../plots/challenge.ts'
 
 /** The number that identifies this family in a chain configuration. */
 export const FAMILY_SPACETIME = 3

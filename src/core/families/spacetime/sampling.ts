@@ -4,8 +4,8 @@
  * not affect how a proof is verified. A partial read always depends on the challenge. A fixed
  * selection would read the same leaves every time and waste the rest of the plot.
  */
-import { samplingDraw, sampleLeafRange } from './leafRange'
-import type { LeafRange } from './leafRange'
+import { samplingDraw, sampleLeafRange } from './leafRange.ts'
+import type { LeafRange } from './leafRange.ts'
 
 export type Sampling =
   | { readonly kind: 'full' }

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { spacetimeVectors } from './testing/vectors'
+import { spacetimeVectors } from './testing/vectors.ts'
 
 const FILE = new URL('../../../../vectors/spacetime.json', import.meta.url)
 /**

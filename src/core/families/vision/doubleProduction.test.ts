@@ -4,10 +4,10 @@
  * two-node model exists only for this comparison and omits the draw, execution and votes.
  */
 import { describe, expect, it } from 'vitest'
-import { u32le } from '../../encoding/bytes'
-import { taggedHash } from '../../crypto/hash'
-import { indexOfDraw, u64FromSeed } from './lottery'
-import { DEFAULT_JITTER_MAX_MS, DEFAULT_JITTER_MIN_MS, DEFAULT_SLOT_MS } from './parameters'
+import { u32le } from '../../encoding/bytes.ts'
+import { taggedHash } from '../../crypto/hash.ts'
+import { indexOfDraw, u64FromSeed } from './lottery.ts'
+import { DEFAULT_JITTER_MAX_MS, DEFAULT_JITTER_MIN_MS, DEFAULT_SLOT_MS } from './parameters.ts'
 
 const HEIGHTS = 4000
 const SNAPSHOT_MS = 1000

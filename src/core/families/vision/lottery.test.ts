@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { compareBytes, toHex, u32le } from '../../encoding/bytes'
-import { taggedHash } from '../../crypto/hash'
+import { compareBytes, toHex, u32le } from '../../encoding/bytes.ts'
+import { taggedHash } from '../../crypto/hash.ts'
 import {
   drawList,
   epochSalt,
@@ -11,8 +11,8 @@ import {
   rankOfPosition,
   rotationSeed,
   u64FromSeed
-} from './lottery'
-import { DEFAULT_BACKUPS, DEFAULT_JITTER_MAX_MS, DEFAULT_JITTER_MIN_MS } from './parameters'
+} from './lottery.ts'
+import { DEFAULT_BACKUPS, DEFAULT_JITTER_MAX_MS, DEFAULT_JITTER_MIN_MS } from './parameters.ts'
 
 const SIZE = DEFAULT_BACKUPS + 1
 const keysOf = (n: number): Uint8Array[] =>

@@ -18,9 +18,9 @@
  * so that proposer can only move an agent into or out of the list. All other agents keep their
  * order.
  */
-import { u32le, u64le } from '../../encoding/bytes'
-import { taggedHash } from '../../crypto/hash'
-import type { RankedProposer } from '../family'
+import { u32le, u64le } from '../../encoding/bytes.ts'
+import { taggedHash } from '../../crypto/hash.ts'
+import type { RankedProposer } from '../family.ts'
 
 /** The number of bits in the lottery's random value, which is read as a u64. */
 const DRAW_BITS = 64n

@@ -1,11 +1,11 @@
 /** The configurable parameters of the vision family and their defaults. */
-import { decode, decodeTrusted, encode } from '../../encoding/codec'
-import { MAX_PARAMETER_BYTES } from '../../limits'
-import { fail } from '../../result'
-import type { Failure } from '../../result'
-import type { ChainConfig } from '../../schema'
-import { ContainerType, UintNumberType } from '../../encoding/ssz'
-import type { ValueOf } from '../../encoding/ssz'
+import { decode, decodeTrusted, encode } from '../../encoding/codec.ts'
+import { MAX_PARAMETER_BYTES } from '../../limits.ts'
+import { fail } from '../../result.ts'
+import type { Failure } from '../../result.ts'
+import type { ChainConfig } from '../../schema.ts'
+import { ContainerType, UintNumberType } from '../../encoding/ssz.ts'
+import type { ValueOf } from '../../encoding/ssz.ts'
 
 const U8 = new UintNumberType(1)
 const U16 = new UintNumberType(2)

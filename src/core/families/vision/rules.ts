@@ -8,18 +8,18 @@
  * - Locally (`gate` below): a node proposes only if it has enough responsive peers and its height
  *   has matched theirs in several consecutive checks. Other nodes cannot verify this.
  */
-import { holdsStandbyRank } from '../../consensus/anchor'
-import { compareBytes, equalBytes } from '../../encoding/bytes'
-import { decode, decodeTrusted, encode } from '../../encoding/codec'
-import { memo } from '../../memo'
-import { rosterByKey } from '../../oldRules/registryScans'
-import { assert, fail } from '../../result'
-import type { AgentRecord, ChainConfig, Genesis, Header } from '../../schema'
-import { networkIdOf } from '../../crypto/signing'
-import { ContainerType, UintNumberType } from '../../encoding/ssz'
-import type { ValueOf } from '../../encoding/ssz'
-import { isAlive } from '../../state/worldState'
-import type { WorldState } from '../../state/worldState'
+import { holdsStandbyRank } from '../../consensus/anchor.ts'
+import { compareBytes, equalBytes } from '../../encoding/bytes.ts'
+import { decode, decodeTrusted, encode } from '../../encoding/codec.ts'
+import { memo } from '../../memo.ts'
+import { rosterByKey } from '../../oldRules/registryScans.ts'
+import { assert, fail } from '../../result.ts'
+import type { AgentRecord, ChainConfig, Genesis, Header } from '../../schema.ts'
+import { networkIdOf } from '../../crypto/signing.ts'
+import { ContainerType, UintNumberType } from '../../encoding/ssz.ts'
+import type { ValueOf } from '../../encoding/ssz.ts'
+import { isAlive } from '../../state/worldState.ts'
+import type { WorldState } from '../../state/worldState.ts'
 import {
   eligibleAgents,
   familyDefaults,
@@ -29,11 +29,11 @@ import {
   cachePerParent,
   rankIn,
   slotStart
-} from '../common'
-import type { Family, FamilyModule, PendingHeader, RankedProposer, RoundClock, Turn } from '../family'
-import { backupsByAvailability, jitterByPool, timeoutAfterBlock } from './adaptive'
-import { drawList, epochSalt, jitterOf, positionOfRank, rankOfPosition, rotationSeed } from './lottery'
-import type { ListPosition } from './lottery'
+} from '../common.ts'
+import type { Family, FamilyModule, PendingHeader, RankedProposer, RoundClock, Turn } from '../family.ts'
+import { backupsByAvailability, jitterByPool, timeoutAfterBlock } from './adaptive.ts'
+import { drawList, epochSalt, jitterOf, positionOfRank, rankOfPosition, rotationSeed } from './lottery.ts'
+import type { ListPosition } from './lottery.ts'
 import {
   checkParameters,
   DEFAULT_INTERVAL_MS,
@@ -41,8 +41,8 @@ import {
   encodeParameters,
   Parameters,
   parametersOf
-} from './parameters'
-import type { VisionParameters } from './parameters'
+} from './parameters.ts'
+import type { VisionParameters } from './parameters.ts'
 
 /** The number that identifies this family in a chain configuration. */
 const FAMILY_VISION = 4

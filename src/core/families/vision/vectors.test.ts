@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { referenceTaggedHash, u32 } from '#scripts/test/referenceHash'
-import { visionVectors } from '../../testing/visionVectors'
+import { visionVectors } from '../../testing/visionVectors.ts'
 
 const FILE = new URL('../../../../vectors/vision.json', import.meta.url)
 /**

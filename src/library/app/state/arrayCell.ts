@@ -1,10 +1,10 @@
 /** The cell of an array. It is the handler of its own proxy. */
-import { methodOfArray } from './arrayMethods'
-import { Cell, handOut, handOutDescriptor } from './cell'
-import type { Tracker } from './cell'
-import type { Method } from './inheritance'
-import { checkArrayLength, isObject, refuseProperty } from './plainData'
-import { append, copyArray, forEachElement, indexOf, lengthen } from './sparseArrays'
+import { methodOfArray } from './arrayMethods.ts'
+import { Cell, handOut, handOutDescriptor } from './cell.ts'
+import type { Tracker } from './cell.ts'
+import type { Method } from './inheritance.ts'
+import { checkArrayLength, isObject, refuseProperty } from './plainData.ts'
+import { append, copyArray, forEachElement, indexOf, lengthen } from './sparseArrays.ts'
 
 type Key = string | symbol
 

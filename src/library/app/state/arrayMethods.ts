@@ -2,10 +2,10 @@
  * Replacements for the built-in methods of a state's array. The originals work on a proxy too, but they
  * call a trap for each element, which makes them many times slower.
  */
-import { cellOf } from './cell'
-import type { Cell } from './cell'
-import { standInFor } from './inheritance'
-import type { Method } from './inheritance'
+import { cellOf } from './cell.ts'
+import type { Cell } from './cell.ts'
+import { standInFor } from './inheritance.ts'
+import type { Method } from './inheritance.ts'
 
 /** What the methods need from an array's cell. */
 interface TrackedArray extends Cell {

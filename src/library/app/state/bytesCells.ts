@@ -3,8 +3,8 @@
  * functions such as `TextDecoder.decode` accept no proxy. Writes to them cannot be seen, so an action
  * that gets a typed array makes one copy of its bytes.
  */
-import { Cell } from './cell'
-import type { Tracker } from './cell'
+import { Cell } from './cell.ts'
+import type { Tracker } from './cell.ts'
 
 function haveSameBytes(a: ArrayBuffer, b: ArrayBuffer): boolean {
   const wordCount = a.byteLength >>> 2

@@ -1,6 +1,6 @@
 /** A cell holds one object of an application's state, and records each change to it. See `TrackedState`. */
-import { isObject } from './plainData'
-import type { UndoLog } from './undoLog'
+import { isObject } from './plainData.ts'
+import type { UndoLog } from './undoLog.ts'
 
 /** See `NewObjects`, which needs this module. */
 interface PrototypeRemover {

@@ -2,12 +2,12 @@
  * The cell of a map or a set. Its handle is the collection itself, with a prototype whose methods record
  * changes. A proxy would not do, because libraries such as lodash do not take it for a map.
  */
-import { cellOf } from './cell'
-import type { Tracker } from './cell'
-import { standInFor } from './inheritance'
-import type { Method } from './inheritance'
-import { KeyedCell } from './keyedCell'
-import { isObject } from './plainData'
+import { cellOf } from './cell.ts'
+import type { Tracker } from './cell.ts'
+import { standInFor } from './inheritance.ts'
+import type { Method } from './inheritance.ts'
+import { KeyedCell } from './keyedCell.ts'
+import { isObject } from './plainData.ts'
 
 type Collection = Map<unknown, unknown> | Set<unknown>
 type Override = (cell: CollectionCell, key: unknown, value: unknown) => unknown

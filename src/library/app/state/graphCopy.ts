@@ -2,11 +2,11 @@
  * Copies plain data so that an object that occurs twice, or within itself, is copied once. The copies of plain
  * objects inherit nothing. It uses no recursion, because the depth at which the stack overflows differs between readers.
  */
-import { cellOf } from './cell'
-import { withoutPrototype } from './inheritance'
-import { checkArrayLength, isObject, keysOf, kindOf, refuseValue, tagOf } from './plainData'
-import type { Kind } from './plainData'
-import { copyArray, forEachElement } from './sparseArrays'
+import { cellOf } from './cell.ts'
+import { withoutPrototype } from './inheritance.ts'
+import { checkArrayLength, isObject, keysOf, kindOf, refuseValue, tagOf } from './plainData.ts'
+import type { Kind } from './plainData.ts'
+import { copyArray, forEachElement } from './sparseArrays.ts'
 
 /** The beginning of an array's copy. */
 export interface ArrayDraft {

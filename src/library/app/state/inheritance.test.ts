@@ -1,7 +1,7 @@
 /** Sends the names that JavaScript's objects inherit, as words, keys and senders' names. */
 import { produce } from 'immer'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { StateMachine } from '../stateMachine'
+import { StateMachine } from '../stateMachine.ts'
 
 const INHERITED = Object.getOwnPropertyNames(Object.prototype)
 const BUILT_INS = [Object, Array, Function, Map].flatMap(each => [each, each.prototype])

@@ -1,6 +1,6 @@
 /** What the cells of objects, maps and sets share: entries whose order survives an undo. */
-import { Cell } from './cell'
-import { isObject } from './plainData'
+import { Cell } from './cell.ts'
+import { isObject } from './plainData.ts'
 
 export abstract class KeyedCell<Key> extends Cell {
   /**

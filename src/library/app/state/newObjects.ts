@@ -2,11 +2,11 @@
  * The objects that the running action has stored, which get their cells only when it ends. They lose their
  * prototypes at once, because `(polls[id] ??= {})[option]` reads one without asking the state again.
  */
-import { cellOf } from './cell'
-import type { ActionRecord } from './cell'
-import { withoutPrototype } from './inheritance'
-import { keysOf, kindOf, objectsIn } from './plainData'
-import { unchangedElements, unmatchedIndices } from './similarArrays'
+import { cellOf } from './cell.ts'
+import type { ActionRecord } from './cell.ts'
+import { withoutPrototype } from './inheritance.ts'
+import { keysOf, kindOf, objectsIn } from './plainData.ts'
+import { unchangedElements, unmatchedIndices } from './similarArrays.ts'
 
 /**
  * No trap sees what an action adds to a new object, so each read from the state examines that object again. This

@@ -1,8 +1,8 @@
 /** The cell of a plain object, which has no prototype. It is the handler of its own proxy. */
-import { handOutDescriptor } from './cell'
-import type { Tracker } from './cell'
-import { missingValue } from './inheritance'
-import { KeyedCell } from './keyedCell'
+import { handOutDescriptor } from './cell.ts'
+import type { Tracker } from './cell.ts'
+import { missingValue } from './inheritance.ts'
+import { KeyedCell } from './keyedCell.ts'
 
 type Key = string | symbol
 type Fields = Record<Key, unknown>

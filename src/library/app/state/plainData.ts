@@ -1,5 +1,5 @@
 /** Says which values an application's state may hold, so that every reader can hold the same. */
-import { forEachElement, indexOf } from './sparseArrays'
+import { forEachElement, indexOf } from './sparseArrays.ts'
 
 /** The greatest length of an array. Without it, one stranger's index could make every copy of the state take minutes. */
 const MAX_ARRAY_LENGTH = 16_777_216

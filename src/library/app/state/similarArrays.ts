@@ -1,7 +1,7 @@
 /** Finds the new objects in an array such as `[...list, item]` or `list.filter(…)`, without a lookup for each element. */
-import type { ActionRecord } from './cell'
-import { isObject } from './plainData'
-import { isSparse } from './sparseArrays'
+import type { ActionRecord } from './cell.ts'
+import { isObject } from './plainData.ts'
+import { isSparse } from './sparseArrays.ts'
 
 /** Returns the elements of the longest array that the action has read, if they are all handles that need no attention. */
 export function unchangedElements({ longestRead, writes }: ActionRecord): readonly unknown[] {

@@ -1,10 +1,10 @@
 /** Makes the frozen copies of a state that readers get. Whatever has not changed since the last one is the same object. */
-import { cellOf, EVERY_POSITION } from './cell'
-import type { Cell, Link } from './cell'
-import { GraphCopy } from './graphCopy'
-import type { ArrayDraft } from './graphCopy'
-import { kindOf, objectsIn } from './plainData'
-import { copyArray, forEachElement, lengthen } from './sparseArrays'
+import { cellOf, EVERY_POSITION } from './cell.ts'
+import type { Cell, Link } from './cell.ts'
+import { GraphCopy } from './graphCopy.ts'
+import type { ArrayDraft } from './graphCopy.ts'
+import { kindOf, objectsIn } from './plainData.ts'
+import { copyArray, forEachElement, lengthen } from './sparseArrays.ts'
 
 /** Returns the positions at which a cell differs from its snapshot, or null if that may be anywhere. */
 const changedPositions = ({ snapshot, outdated }: Cell): ReadonlySet<number> | null =>

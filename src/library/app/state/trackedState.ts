@@ -19,19 +19,19 @@
  * 6. Snapshots and the links between cells describe the last published state. The log does not cover
  *    them, so a trial publishes nothing.
  */
-import { ArrayCell } from './arrayCell'
-import { BufferCell, TypedArrayCell } from './bytesCells'
-import { cellOf, handOut } from './cell'
-import type { ActionRecord, Cell, Tracker } from './cell'
-import { CollectionCell, trackNewMethods } from './collectionCell'
-import { GraphCopy } from './graphCopy'
-import { NewObjects } from './newObjects'
-import { ObjectCell } from './objectCell'
-import { checkProperties, isObject, kindOf, objectsIn, UnsupportedValueError } from './plainData'
-import type { Kind } from './plainData'
-import { unchangedElements, unmatchedIndices } from './similarArrays'
-import { previewSnapshot, SnapshotPublisher } from './snapshot'
-import { UndoLog } from './undoLog'
+import { ArrayCell } from './arrayCell.ts'
+import { BufferCell, TypedArrayCell } from './bytesCells.ts'
+import { cellOf, handOut } from './cell.ts'
+import type { ActionRecord, Cell, Tracker } from './cell.ts'
+import { CollectionCell, trackNewMethods } from './collectionCell.ts'
+import { GraphCopy } from './graphCopy.ts'
+import { NewObjects } from './newObjects.ts'
+import { ObjectCell } from './objectCell.ts'
+import { checkProperties, isObject, kindOf, objectsIn, UnsupportedValueError } from './plainData.ts'
+import type { Kind } from './plainData.ts'
+import { unchangedElements, unmatchedIndices } from './similarArrays.ts'
+import { previewSnapshot, SnapshotPublisher } from './snapshot.ts'
+import { UndoLog } from './undoLog.ts'
 
 /** Returns the next state. It may also change `state`, and `action` tells it what it has done so far. */
 type Change<State> = (state: State, action: Readonly<ActionRecord>) => State

@@ -12,11 +12,11 @@ import { createSyncVerifier } from '#core/crypto/verifier'
 import { signerAt } from '#core/testing/network'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { MEME_INTERVAL_BLOCKS } from '#agent/social/cycle'
-import { AgentRunner, DRY_RUN_HEIGHTS } from './agentRunner'
+import { AgentRunner, DRY_RUN_HEIGHTS } from './agentRunner.ts'
 import { MAX_SCRIPT_LENGTH } from '#agent/config/config'
-import type { AgentHost } from './agentRunner'
-import type { ScriptRunner } from '../../ports'
-import { TestCluster } from '../../testing/testCluster'
+import type { AgentHost } from './agentRunner.ts'
+import type { ScriptRunner } from '../../ports.ts'
+import { TestCluster } from '../../testing/testCluster.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const successfulRun = (answer: unknown): ScriptRun => ({

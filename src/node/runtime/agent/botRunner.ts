@@ -12,9 +12,9 @@ import { nameFromBytes } from '#core/names'
 import { AGENT_ACTIVE } from '#core/schema'
 import type { AgentRecord, AllianceRecord } from '#core/schema'
 import { defaultPersonality, PERSONALITY_TYPES, personalityOf } from '#core/opinions/personalities'
-import { botSituationOf } from '../../social/botSituation'
-import { draftQuality, seededRandom, socialMomentOf } from '../../social/socialAgent'
-import type { AgentHost } from './agentRunner'
+import { botSituationOf } from '../../social/botSituation.ts'
+import { draftQuality, seededRandom, socialMomentOf } from '../../social/socialAgent.ts'
+import type { AgentHost } from './agentRunner.ts'
 
 /** A bot that plays no character still declares a personality, which is what marks it as a bot. */
 const QUIET_PERSONALITY = { ...personalityOf('neutral'), type: 'neutral' } as const

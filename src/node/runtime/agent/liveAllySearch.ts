@@ -15,11 +15,11 @@ import { GenerationMap } from '#core/generationMap'
 import { AGENT_ACTIVE, ALLIANCE_ACTIVE, ALLIANCE_OFFERED } from '#core/schema'
 import type { AgentRecord } from '#core/schema'
 import type { WorldState } from '#core/state/worldState'
-import type { NodeCore } from '../../full/nodeCore'
-import type { PeerLink } from '../../ports'
-import { acceptableTerms } from '../../social/offerRule'
-import { isLightNode } from '../../base/lightPresence'
-import { personalityOfRecord } from '../../queries/personality'
+import type { NodeCore } from '../../full/nodeCore.ts'
+import type { PeerLink } from '../../ports.ts'
+import { acceptableTerms } from '../../social/offerRule.ts'
+import { isLightNode } from '../../base/lightPresence.ts'
+import { personalityOfRecord } from '../../queries/personality.ts'
 
 /** An offer counts as unanswered after this many blocks. A program answers within two. */
 export const OFFER_PATIENCE_BLOCKS = 5

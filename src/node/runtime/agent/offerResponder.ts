@@ -11,11 +11,11 @@ import type { AgentRecord, AllianceRecord } from '#core/schema'
 import { OFFER_BLOCKS } from '#core/state/alliances'
 import type { WorldState } from '#core/state/worldState'
 import { TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN } from '#core/transactions/dispatcher'
-import type { NodeCore } from '../../full/nodeCore'
-import { abandonedAlliances } from '../../social/departures'
-import { judgeOffer } from '../../social/offerRule'
-import type { OfferVerdict } from '../../social/offerRule'
-import { nameOf } from '../../queries/agentName'
+import type { NodeCore } from '../../full/nodeCore.ts'
+import { abandonedAlliances } from '../../social/departures.ts'
+import { judgeOffer } from '../../social/offerRule.ts'
+import type { OfferVerdict } from '../../social/offerRule.ts'
+import { nameOf } from '../../queries/agentName.ts'
 
 /**
  * The maximum number of offers answered at a time. The next answers wait until these are in a

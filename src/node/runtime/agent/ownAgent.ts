@@ -6,12 +6,12 @@ import type { Restraint } from '#agent/social/status'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { AgentRunView, DryRunRow } from '#shared/views/agents'
 import type { AttemptView } from '#shared/views/production'
-import type { NodeCore } from '../../full/nodeCore'
-import { hasTimedOut } from '../../views/nodeViews'
-import { BotRunner } from './botRunner'
-import { OfferResponder } from './offerResponder'
-import { AgentRunner } from './agentRunner'
-import type { AgentHost } from './agentRunner'
+import type { NodeCore } from '../../full/nodeCore.ts'
+import { hasTimedOut } from '../../views/nodeViews.ts'
+import { BotRunner } from './botRunner.ts'
+import { OfferResponder } from './offerResponder.ts'
+import { AgentRunner } from './agentRunner.ts'
+import type { AgentHost } from './agentRunner.ts'
 
 const STOPPED: ApiFailure = {
   ok: false,

@@ -9,8 +9,8 @@ import type { AgentRecord } from '#core/schema'
 import { PERSONALITY_TYPES } from '#core/opinions/personalities'
 import type { Personality } from '#core/opinions/personalities'
 import { TX_PROFILE } from '#core/transactions/dispatcher'
-import { characterOf, traitsHashOf } from '../../queries/personality'
-import type { NodeCore } from '../../full/nodeCore'
+import { characterOf, traitsHashOf } from '../../queries/personality.ts'
+import type { NodeCore } from '../../full/nodeCore.ts'
 
 export class PersonalityDeclarer {
   #chosen: Personality | null = null

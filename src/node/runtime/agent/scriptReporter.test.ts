@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { ScriptReporter } from './scriptReporter'
+import { ScriptReporter } from './scriptReporter.ts'
 
 function textsOf(atHeight: (reporter: ScriptReporter, height: number) => void): string[] {
   const texts: string[] = []

@@ -9,20 +9,20 @@ import type { BlockAudit, BlockCheck } from '#shared/chain/audit'
 import type { CertificateCheck } from '#shared/chain/blockVotes'
 import type { ApiResult } from '#shared/apiResult'
 import type { BlockDetail } from '#shared/views/chain'
-import { witnessOf } from '../../queries/witnessService'
-import type { NodeCore } from '../../full/nodeCore'
-import type { PeerQuestion } from '../../queries/peerQuestion'
-import { finalBlockAt } from '../network/serveRange'
-import type { NodeStore } from '../../ports'
-import { blockAudit } from '../../views/auditView'
-import { blockDetail } from '../../views/blockDetail'
-import { blockCheck, checkLocalWitness, witnessRequest } from '../../views/blockCheckView'
-import { checkFinalisation } from '../../views/blockVotes'
-import { apiFailure } from '../../intents/rejectionMessages'
+import { witnessOf } from '../../queries/witnessService.ts'
+import type { NodeCore } from '../../full/nodeCore.ts'
+import type { PeerQuestion } from '../../queries/peerQuestion.ts'
+import { finalBlockAt } from '../network/serveRange.ts'
+import type { NodeStore } from '../../ports.ts'
+import { blockAudit } from '../../views/auditView.ts'
+import { blockDetail } from '../../views/blockDetail.ts'
+import { blockCheck, checkLocalWitness, witnessRequest } from '../../views/blockCheckView.ts'
+import { checkFinalisation } from '../../views/blockVotes.ts'
+import { apiFailure } from '../../intents/rejectionMessages.ts'
 import { blockHash } from '#core/crypto/signing'
-import type { FinalBlock } from '../../base/messages'
-import { hashesWithPrefix, toBlockId } from '../../queries/blockId'
-import { storedCheckpointHeight } from './storedCheckpoint'
+import type { FinalBlock } from '../../base/messages.ts'
+import { hashesWithPrefix, toBlockId } from '../../queries/blockId.ts'
+import { storedCheckpointHeight } from './storedCheckpoint.ts'
 import {
   badBlockId,
   findInTree,
@@ -32,9 +32,9 @@ import {
   missingBodyQuestion,
   ambiguousBlockId,
   unknownBlock
-} from '../../queries/findBlock'
-import type { StoredBlockData, FoundBlock } from '../../queries/findBlock'
-import { fetchOldBlock } from './fetchOldBlock'
+} from '../../queries/findBlock.ts'
+import type { StoredBlockData, FoundBlock } from '../../queries/findBlock.ts'
+import { fetchOldBlock } from './fetchOldBlock.ts'
 
 export class BlockQueries {
   /**

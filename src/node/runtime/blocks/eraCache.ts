@@ -11,7 +11,7 @@ import { Block, RecentBlocks } from '#core/schema'
 import type { BlockRecord, Genesis } from '#core/schema'
 import { blockHash, networkIdOf } from '#core/crypto/signing'
 import { StateIndex } from '#core/state/worldState'
-import type { NodeStore } from '../../ports'
+import type { NodeStore } from '../../ports.ts'
 
 /**
  * The number of blocks per store read. Bodies are discarded after each read, and 32 of the largest

@@ -7,11 +7,11 @@ import { MAX_RANGE_BLOCKS } from '#core/limits'
 import type { Block, BlockRecord } from '#core/schema'
 import { blockHash, transactionRoot } from '#core/crypto/signing'
 import { messageBytes } from '#core/encoding/wire'
-import { openProofOnOwnChain } from './proofQueries'
-import { blocksLeadTo } from '../../light/blockLinks'
-import type { NodeCore } from '../../full/nodeCore'
-import type { PeerQuestion } from '../../queries/peerQuestion'
-import type { FoundBlock } from '../../queries/findBlock'
+import { openProofOnOwnChain } from './proofQueries.ts'
+import { blocksLeadTo } from '../../light/blockLinks.ts'
+import type { NodeCore } from '../../full/nodeCore.ts'
+import type { PeerQuestion } from '../../queries/peerQuestion.ts'
+import type { FoundBlock } from '../../queries/findBlock.ts'
 
 export type AskPeers = <T>(question: PeerQuestion<T>) => Promise<T | null>
 

@@ -1,12 +1,12 @@
 /** Reads a run of a full node's final blocks from memory, from its store or from a peer. */
 import { MAX_RANGE_BLOCKS } from '#core/limits'
 import type { Block } from '#core/schema'
-import type { NodeCore } from '../../full/nodeCore'
-import type { NodeStore } from '../../ports'
-import { findInTree } from '../../queries/findBlock'
-import { serveRange } from '../network/serveRange'
-import { fetchOldRun } from './fetchOldBlock'
-import type { AskPeers } from './fetchOldBlock'
+import type { NodeCore } from '../../full/nodeCore.ts'
+import type { NodeStore } from '../../ports.ts'
+import { findInTree } from '../../queries/findBlock.ts'
+import { serveRange } from '../network/serveRange.ts'
+import { fetchOldRun } from './fetchOldBlock.ts'
+import type { AskPeers } from './fetchOldBlock.ts'
 
 /** @returns consecutive final blocks from the height on, or none if that block is unavailable */
 export async function finalRun(

@@ -2,8 +2,8 @@
 import { decode } from '#core/encoding/codec'
 import { MAX_RANGE_BLOCKS, MAX_TENTATIVE_HEIGHTS } from '#core/limits'
 import { Block } from '#core/schema'
-import { checkpointHeightsIn } from '../../chain/checkpointLabels'
-import type { NodeStore } from '../../ports'
+import { checkpointHeightsIn } from '../../chain/checkpointLabels.ts'
+import type { NodeStore } from '../../ports.ts'
 
 /**
  * How many blocks above a given block to search for the checkpoint that finalised it. This covers

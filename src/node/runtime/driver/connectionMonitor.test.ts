@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { NetworkInfo, ServerAnswer } from '../../ports'
-import { ConnectionMonitor } from './connectionMonitor'
+import type { NetworkInfo, ServerAnswer } from '../../ports.ts'
+import { ConnectionMonitor } from './connectionMonitor.ts'
 
 function watched() {
   const world = {

@@ -3,8 +3,8 @@
  * does not say why it failed, so the monitor asks the server over HTTP.
  */
 import type { ConnectionView } from '#shared/views/status'
-import type { PeerState } from '../../base/peerBook'
-import type { NetworkInfo, ServerAnswer, ServerProbe } from '../../ports'
+import type { PeerState } from '../../base/peerBook.ts'
+import type { NetworkInfo, ServerAnswer, ServerProbe } from '../../ports.ts'
 
 /** How long a node may be without contact before the cause is sought. A dial takes less. */
 const GRACE_MS = 2000

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { DeliveryCounter } from './deliveryCounter'
+import { DeliveryCounter } from './deliveryCounter.ts'
 
 describe('DeliveryCounter', () => {
   it('counts successful sends, failed sends and undelivered messages per topic', async () => {

@@ -3,8 +3,8 @@
  * started.
  */
 import type { DeliveryView } from '#shared/views/network'
-import type { Delivery, Topic } from '../../ports'
-import { TOPICS } from '../../ports'
+import type { Delivery, Topic } from '../../ports.ts'
+import { TOPICS } from '../../ports.ts'
 
 export class DeliveryCounter {
   readonly #counts = new Map<Topic, DeliveryView>(

@@ -7,12 +7,16 @@ import { encodeMessage } from '#core/encoding/wire'
 import { VOTE_FINALISE } from '#core/schema'
 import type { Transaction } from '#core/schema'
 import { certificateFor, compose, createNetwork, makeBlock, voteFor } from '#core/testing/network'
-import { ANY_MEMBER, isRejection } from '../../network/ingress'
-import { KnownTransactions } from '../../network/knownTransactions'
-import { wholeBlock } from '../../storage/storedBlock'
-import { TestClock } from '../../testing/inMemoryPorts'
-import { InboundVerifier } from './inboundVerifier'
-import { MAX_QUEUED_TRANSACTIONS, TRANSACTION_BATCH_SIZE, UNQUEUED_TRANSACTIONS_PER_SECOND } from './transactionQueue'
+import { ANY_MEMBER, isRejection } from '../../network/ingress.ts'
+import { KnownTransactions } from '../../network/knownTransactions.ts'
+import { wholeBlock } from '../../storage/storedBlock.ts'
+import { TestClock } from '../../testing/inMemoryPorts.ts'
+import { InboundVerifier } from './inboundVerifier.ts'
+import {
+  MAX_QUEUED_TRANSACTIONS,
+  TRANSACTION_BATCH_SIZE,
+  UNQUEUED_TRANSACTIONS_PER_SECOND
+} from './transactionQueue.ts'
 
 const network = createNetwork(4)
 const { networkId } = network

@@ -1,6 +1,6 @@
 /** Stores the journal of a node's own transactions. Changes during a write are combined into the next. */
-import type { Clock } from '../../clock'
-import type { NodeStore } from '../../ports'
+import type { Clock } from '../../clock.ts'
+import type { NodeStore } from '../../ports.ts'
 
 /** The longest that a submission waits for a store that fails or does not answer. The transaction is already sent. */
 const MAX_WAIT_MS = 2000

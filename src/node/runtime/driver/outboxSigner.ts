@@ -8,10 +8,10 @@ import { MAX_MEMPOOL_PER_SENDER } from '#core/limits'
 import { fail } from '#core/result'
 import type { Result } from '#core/result'
 import type { Transaction } from '#core/schema'
-import type { Intent } from '../../base/messages'
-import { apiFailure } from '../../intents/rejectionMessages'
-import type { TransactionJournal } from '../../transactions/journal'
-import { toSigned } from './signedTransactions'
+import type { Intent } from '../../base/messages.ts'
+import { apiFailure } from '../../intents/rejectionMessages.ts'
+import type { TransactionJournal } from '../../transactions/journal.ts'
+import { toSigned } from './signedTransactions.ts'
 
 /** The part of a core that signs its agent's transactions. */
 export interface OwnSigner {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
-import { PeerBook } from '../../base/peerBook'
-import { peerIdOfPublicKey } from '../../peerIds'
-import { PeerLinks } from './peerLinks'
+import { PeerBook } from '../../base/peerBook.ts'
+import { peerIdOfPublicKey } from '../../peerIds.ts'
+import { PeerLinks } from './peerLinks.ts'
 
 it('names and counts a server’s followers, of which the core knows nothing', () => {
   const key = new Uint8Array(32).fill(7)

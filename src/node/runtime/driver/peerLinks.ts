@@ -1,9 +1,9 @@
 /** Tracks the best link to each connected peer, for display to the user. */
 import type { PeerView } from '#shared/views/network'
-import type { PeerBook } from '../../base/peerBook'
+import type { PeerBook } from '../../base/peerBook.ts'
 import { toHex } from '#core/encoding/bytes'
-import { publicKeyOfPeerId } from '../../peerIds'
-import type { Feed, LinkTransport, PeerId, PeerLink } from '../../ports'
+import { publicKeyOfPeerId } from '../../peerIds.ts'
+import type { Feed, LinkTransport, PeerId, PeerLink } from '../../ports.ts'
 
 const TRANSPORT_PREFERENCE: readonly LinkTransport[] = ['webrtc', 'tab', 'websocket', 'relayed']
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { RequestError } from '../../ports'
-import type { InboundVerifier } from './inboundVerifier'
-import { PeerRequests } from './peerRequests'
+import { RequestError } from '../../ports.ts'
+import type { InboundVerifier } from './inboundVerifier.ts'
+import { PeerRequests } from './peerRequests.ts'
 
 it('doubles the timeout after a request times out, and resets it once replies are fast again', async () => {
   let now = 0

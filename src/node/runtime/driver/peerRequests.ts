@@ -2,12 +2,12 @@
  * Sends a node's requests to peers. Every request resolves, with either the verified reply or a
  * failure.
  */
-import type { Input, RequestName } from '../../base/messages'
-import type { PeerBook } from '../../base/peerBook'
-import type { PeerQuestion } from '../../queries/peerQuestion'
-import type { Network, PeerId } from '../../ports'
-import { PendingCalls } from './pendingCalls'
-import type { InboundVerifier } from './inboundVerifier'
+import type { Input, RequestName } from '../../base/messages.ts'
+import type { PeerBook } from '../../base/peerBook.ts'
+import type { PeerQuestion } from '../../queries/peerQuestion.ts'
+import type { Network, PeerId } from '../../ports.ts'
+import { PendingCalls } from './pendingCalls.ts'
+import type { InboundVerifier } from './inboundVerifier.ts'
 
 /**
  * The initial and minimum request timeout, enough for a 2 MiB range over a slow relayed link. On a

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { NodeSlices, Update } from '#shared/views/update'
-import type { Clock } from '../../clock'
-import { Publisher } from './publisher'
+import type { Clock } from '../../clock.ts'
+import { Publisher } from './publisher.ts'
 
 /** A clock that advances only when the test calls `advance`. */
 class ManualClock implements Clock {

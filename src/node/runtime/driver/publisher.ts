@@ -9,7 +9,7 @@ import type { AgentView } from '#shared/views/agents'
 import type { EventView } from '#shared/views/events'
 import type { MessagePulse } from '#shared/views/network'
 import type { NodeSlices, SliceName, Update } from '#shared/views/update'
-import type { Clock } from '../../clock'
+import type { Clock } from '../../clock.ts'
 
 /**
  * Changes within this time of the first are sent in one update, which limits updates to ten per

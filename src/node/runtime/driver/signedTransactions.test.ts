@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import { signTransaction } from '#core/crypto/signing'
 import { signerAt } from '#core/testing/network'
 import { TX_LEAVE } from '#core/transactions/dispatcher'
-import { ownStatus } from '../../views/ownTransactionView'
-import { fromAdoption, toSigned } from './signedTransactions'
+import { ownStatus } from '../../views/ownTransactionView.ts'
+import { fromAdoption, toSigned } from './signedTransactions.ts'
 
 const signer = signerAt(1)
 const unsigned = { kind: TX_LEAVE, sender: signer.publicKey, nonce: 1, fee: 0n, payload: new Uint8Array(0) }

@@ -6,10 +6,10 @@ import { fromHex, fromUtf8, toHex } from '#core/encoding/bytes'
 import { decode, encode } from '#core/encoding/codec'
 import { Transaction } from '#core/schema'
 import { TX_POST } from '#core/transactions/dispatcher'
-import type { AdoptedTransaction } from '../../base/messages'
-import { idOf, TransactionJournal } from '../../transactions/journal'
-import type { JournalEntry, Outcome } from '../../transactions/journalText'
-import { codeOfMessage } from '../../views/ownTransactionView'
+import type { AdoptedTransaction } from '../../base/messages.ts'
+import { idOf, TransactionJournal } from '../../transactions/journal.ts'
+import type { JournalEntry, Outcome } from '../../transactions/journalText.ts'
+import { codeOfMessage } from '../../views/ownTransactionView.ts'
 
 export function toSigned(transaction: Transaction): SignedTransaction {
   return { id: idOf(transaction), nonce: transaction.nonce, bytes: toHex(encode(Transaction, transaction)) }

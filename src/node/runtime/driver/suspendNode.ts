@@ -3,9 +3,9 @@
  * timers do not fire.
  */
 import type { PeerView } from '#shared/views/network'
-import type { Clock } from '../../clock'
-import type { Network, PeerId } from '../../ports'
-import { suspendTimers } from './suspendTimers'
+import type { Clock } from '../../clock.ts'
+import type { Network, PeerId } from '../../ports.ts'
+import { suspendTimers } from './suspendTimers.ts'
 
 interface SuspendableNode {
   network: Pick<Network, 'cut' | 'links'>

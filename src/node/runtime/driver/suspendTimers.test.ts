@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { suspendTimers } from './suspendTimers'
+import { suspendTimers } from './suspendTimers.ts'
 
 it('fires no timers while suspended, and fires each overdue timer once on resume', () => {
   vi.useFakeTimers()

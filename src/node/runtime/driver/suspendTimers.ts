@@ -1,5 +1,5 @@
 /** Suspends a node's timers, like a laptop with its lid closed. */
-import type { Clock } from '../../clock'
+import type { Clock } from '../../clock.ts'
 
 /**
  * Holds back the timers that are set on `clock` from now on.

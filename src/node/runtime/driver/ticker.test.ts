@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { systemClock } from '#platform/systemClock'
-import { Ticker } from './ticker'
+import { Ticker } from './ticker.ts'
 
 it.each([60_000, -60_000])('wakes the core at the next beat when the clock steps by %i ms', ms => {
   vi.useFakeTimers()

@@ -2,7 +2,7 @@
  * Runs a node's periodic work (each run is a beat), wakes its core at the requested time and
  * measures event loop delay.
  */
-import type { Clock } from '../../clock'
+import type { Clock } from '../../clock.ts'
 
 /**
  * If two periodic runs are this far apart, the core is woken too, because its wake-up timer may be

@@ -1,5 +1,5 @@
 /** A clock that tracks a node's timers so that they can all be cancelled when the node stops. */
-import type { Clock } from '../../clock'
+import type { Clock } from '../../clock.ts'
 
 export class Timers implements Clock {
   readonly #cancels = new Set<() => void>()

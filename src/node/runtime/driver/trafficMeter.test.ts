@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { TrafficMeter } from './trafficMeter'
+import { TrafficMeter } from './trafficMeter.ts'
 
 it('leaves out what a node fetched to catch up, and waits for a long enough measurement', () => {
   const meter = new TrafficMeter()

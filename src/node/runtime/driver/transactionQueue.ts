@@ -9,7 +9,7 @@ import type { SignatureCheck } from '#core/crypto/ed25519'
 import type { AsyncVerifier } from '#core/crypto/verifier'
 import { fail } from '#core/result'
 import type { Failure } from '#core/result'
-import type { Clock } from '../../clock'
+import type { Clock } from '../../clock.ts'
 
 /** The number of transactions per second that a node verifies as they arrive, without queueing them. */
 export const UNQUEUED_TRANSACTIONS_PER_SECOND = 128

@@ -2,8 +2,8 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { transactionRoot } from '#core/crypto/signing'
 import { ok } from '#core/result'
 import { systemClock } from '#platform/systemClock'
-import { lookUpCurrent } from './currentLookup'
-import type { LookupHost } from './currentLookup'
+import { lookUpCurrent } from './currentLookup.ts'
+import type { LookupHost } from './currentLookup.ts'
 
 const busyBlock = (height: number) => ({ height, txRoot: new Uint8Array(32).fill(1) })
 const emptyBlock = (height: number) => ({ height, txRoot: transactionRoot([]) })

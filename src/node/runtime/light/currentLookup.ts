@@ -8,9 +8,9 @@ import { equalBytes } from '#core/encoding/bytes'
 import { fail } from '#core/result'
 import type { Result } from '#core/result'
 import type { Header } from '#core/schema'
-import type { Clock } from '../../clock'
-import type { LightCore } from '../../light/lightCore'
-import type { LookupResult } from '../../light/messages'
+import type { Clock } from '../../clock.ts'
+import type { LightCore } from '../../light/lightCore.ts'
+import type { LookupResult } from '../../light/messages.ts'
 
 /** How long a lookup waits for a newer proof. It is as long as it may wait for a peer. */
 const MAX_WAIT_MS = 15_000

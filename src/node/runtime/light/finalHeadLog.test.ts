@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { FinalHead } from '#shared/views/light'
-import { FinalHeadLog } from './finalHeadLog'
+import { FinalHeadLog } from './finalHeadLog.ts'
 
 /** A log over a chain that remembers only its newest block. */
 function growingLog() {

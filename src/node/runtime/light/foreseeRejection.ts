@@ -8,8 +8,8 @@ import type { Failure } from '#core/result'
 import type { Transaction } from '#core/schema'
 import { memeId } from '#core/state/memes'
 import { payloadOf } from '#core/transactions/dispatcher'
-import type { Intent } from '../../base/messages'
-import type { ProvedSource } from './provedSource'
+import type { Intent } from '../../base/messages.ts'
+import type { ProvedSource } from './provedSource.ts'
 
 function memeIdIn(transaction: Transaction): string | null {
   const meme = payloadOf(transaction, 'meme')

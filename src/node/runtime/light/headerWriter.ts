@@ -3,9 +3,9 @@
  * headers that lead to it stay permanently, so new ones of those are written rarely.
  */
 import type { StateHeader } from '#core/light/schema'
-import type { Clock } from '../../clock'
-import type { StoredStateHeader } from '../../ports'
-import { toStoredHeaders } from '../../storage/storedHeaders'
+import type { Clock } from '../../clock.ts'
+import type { StoredStateHeader } from '../../ports.ts'
+import { toStoredHeaders } from '../../storage/storedHeaders.ts'
 
 /** The least time between two writes. Restarting from an older head costs only one more request. */
 const WRITE_INTERVAL_MS = 10_000

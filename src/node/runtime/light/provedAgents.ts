@@ -6,8 +6,8 @@ import { MAX_REQUESTED_VALUES } from '#core/proofs/proofSchema'
 import { ok } from '#core/result'
 import type { Result } from '#core/result'
 import type { AgentRecord } from '#core/schema'
-import { lightNameOf } from '../../views/lightViews'
-import type { ProvedSource } from './provedSource'
+import { lightNameOf } from '../../views/lightViews.ts'
+import type { ProvedSource } from './provedSource.ts'
 
 /** The most records in memory, about half a megabyte. */
 const MAX_RECORDS = 1024

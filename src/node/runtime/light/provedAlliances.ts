@@ -2,7 +2,7 @@
 import { cachedHex } from '#core/encoding/bytes'
 import { ALLIANCE_OFFERED } from '#core/schema'
 import type { AllianceRecord } from '#core/schema'
-import type { ProvedSource } from './provedSource'
+import type { ProvedSource } from './provedSource.ts'
 
 export class ProvedAlliances {
   /** As each was when it was proved. Later signatures and breaks are in the recent blocks. */

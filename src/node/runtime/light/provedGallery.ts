@@ -17,12 +17,12 @@ import {
   publishedMeme,
   recordedMeme,
   UNAVAILABLE_CONTENT
-} from '../../social/memeView'
-import type { PublishedMeme } from '../../social/memeView'
-import type { LightSocial } from '../../views/lightSocial'
-import type { ProvedAgents } from './provedAgents'
-import type { ProvedSource } from './provedSource'
-import { SharedAnswers } from './sharedAnswers'
+} from '../../social/memeView.ts'
+import type { PublishedMeme } from '../../social/memeView.ts'
+import type { LightSocial } from '../../views/lightSocial.ts'
+import type { ProvedAgents } from './provedAgents.ts'
+import type { ProvedSource } from './provedSource.ts'
+import { SharedAnswers } from './sharedAnswers.ts'
 
 /** The number of memes on a page. Each may need a block, so a page is half as long as a full node's. */
 const PAGE_SIZE = 12

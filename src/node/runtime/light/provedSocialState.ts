@@ -4,9 +4,9 @@ import { fromUtf8 } from '#core/encoding/bytes'
 import { ok } from '#core/result'
 import type { Result } from '#core/result'
 import type { AgentRecord, ConflictRecord, Relation } from '#core/schema'
-import type { LookupResult } from '../../light/messages'
-import { describeDisputes, describeTrust } from '../lookups/socialState'
-import type { KeyAt } from '../lookups/socialState'
+import type { LookupResult } from '../../light/messages.ts'
+import { describeDisputes, describeTrust } from '../lookups/socialState.ts'
+import type { KeyAt } from '../lookups/socialState.ts'
 
 type LookUp = (subject: string) => Promise<Result<LookupResult>>
 

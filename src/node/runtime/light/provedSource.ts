@@ -2,7 +2,7 @@
 import type { ApiFailure } from '#shared/apiResult'
 import type { Failure, Result } from '#core/result'
 import type { Block } from '#core/schema'
-import type { LightCore } from '../../light/lightCore'
+import type { LightCore } from '../../light/lightCore.ts'
 
 export interface ProvedSource {
   core: LightCore

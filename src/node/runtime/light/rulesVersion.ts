@@ -1,7 +1,7 @@
 /** Tracks the rules version for a light node. A room may have upgraded since its genesis. */
 import type { Result } from '#core/result'
 import { HIGHEST_UPGRADE } from '#core/state/version'
-import type { LookupResult } from '../../light/messages'
+import type { LookupResult } from '../../light/messages.ts'
 
 /** The number of blocks between two proofs of the version. An upgrade takes a block per version. */
 const REFRESH_BLOCKS = 8

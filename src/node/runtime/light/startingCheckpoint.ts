@@ -7,8 +7,8 @@ import type { Checkpoint as NamedCheckpoint } from '#shared/views/light'
 import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
 import type { Checkpoint } from '#core/light/stateHeader'
 import { blockHash } from '#core/crypto/signing'
-import type { NodeStore } from '../../ports'
-import { fromStoredHeaders, readStoredHeaders } from '../../storage/storedHeaders'
+import type { NodeStore } from '../../ports.ts'
+import { fromStoredHeaders, readStoredHeaders } from '../../storage/storedHeaders.ts'
 
 /**
  * How the stored chain relates to a checkpoint:

@@ -16,9 +16,9 @@ import { Genesis } from '#core/schema'
 import { TEST_TIME } from '#core/testing/network'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MemoryStore } from '#platform/memoryStore'
-import { Hub, TestClock } from '../../testing/inMemoryPorts'
-import { NodeRuntime } from '../nodeRuntime'
-import { TabLightRuntime } from './tabLightRuntime'
+import { Hub, TestClock } from '../../testing/inMemoryPorts.ts'
+import { NodeRuntime } from '../nodeRuntime.ts'
+import { TabLightRuntime } from './tabLightRuntime.ts'
 
 const MEMES = 15
 /** The room's height when the phones join. The first meme is then more than 256 blocks old. */

@@ -2,8 +2,8 @@
 import type { ApiResult } from '#shared/apiResult'
 import type { AgentAccount } from '#shared/chain/lookups'
 import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
-import type { NodeCore } from '../../full/nodeCore'
-import { agentCharacter, agentView } from '../../views/agentViews'
+import type { NodeCore } from '../../full/nodeCore.ts'
+import { agentCharacter, agentView } from '../../views/agentViews.ts'
 
 const BAD_KEY = {
   ok: false,

@@ -4,9 +4,9 @@ import type { CustomState } from '#shared/chain/lookups'
 import { toJson } from '#core/state/customJson'
 import { customMemory } from '#core/state/customRegistry'
 import { newerRulesRejection } from '#core/transactions/custom'
-import type { NodeCore } from '../../full/nodeCore'
-import { CUSTOM_KIND_FIELD } from '../../intents/customIntent'
-import { apiFailure } from '../../intents/rejectionMessages'
+import type { NodeCore } from '../../full/nodeCore.ts'
+import { CUSTOM_KIND_FIELD } from '../../intents/customIntent.ts'
+import { apiFailure } from '../../intents/rejectionMessages.ts'
 
 export function customState(core: NodeCore, name: string): ApiResult<CustomState> {
   const kind = CUSTOM_KIND_FIELD.read(name)

@@ -7,8 +7,8 @@ import type { Failure } from '#core/result'
 import type { Transaction } from '#core/schema'
 import { beginBlock } from '#core/state/blockStart'
 import { TX_HEARTBEAT } from '#core/transactions/dispatcher'
-import type { NodeCore } from '../../full/nodeCore'
-import { idOf } from '../../transactions/journal'
+import type { NodeCore } from '../../full/nodeCore.ts'
+import { idOf } from '../../transactions/journal.ts'
 
 export type Drop = Pick<DroppedTransaction, 'reason' | 'message' | 'replacedBy'>
 

@@ -1,7 +1,7 @@
 /** An in-memory index from transaction id to final block. It covers the newest blocks, which the store may not have yet. */
 import type { FinalTransaction } from '#shared/chain/lookups'
 import type { BlockEntry, BlockTree } from '#core/chain/blockTree'
-import { idOf } from '../../transactions/journal'
+import { idOf } from '../../transactions/journal.ts'
 
 /** The most blocks and transactions in the index. Older ones are found in the store. */
 const LIMITS = { blocks: 10_000, transactions: 100_000 }

@@ -4,9 +4,9 @@ import type { AgentTrust, DisputeList } from '#shared/chain/lookups'
 import { fromHex } from '#core/encoding/bytes'
 import { conflictAt } from '#core/state/conflicts'
 import { cachedRelationsOf } from '#core/state/trust'
-import type { NodeCore } from '../../full/nodeCore'
-import { agentAccount } from './agentAccount'
-import { describeDisputes, describeTrust } from './socialState'
+import type { NodeCore } from '../../full/nodeCore.ts'
+import { agentAccount } from './agentAccount.ts'
+import { describeDisputes, describeTrust } from './socialState.ts'
 
 export function finalTrust(core: NodeCore, keyOrId: string): ApiResult<AgentTrust> {
   const account = agentAccount(core, keyOrId)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Room } from '#core/testing/room'
-import { listing } from './listing'
+import { listing } from './listing.ts'
 
 type Sources = Parameters<typeof listing>[2]
 

@@ -11,11 +11,11 @@ import type { MessageOf } from '#core/encoding/wire'
 import type { Block } from '#core/schema'
 import { payloadOf } from '#core/transactions/dispatcher'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import { parseIntent, requesterOf } from '../../intents/intents'
-import { TestCluster } from '../../testing/testCluster'
-import { TestLightNode } from '../../testing/testLightNode'
-import { fetchOldRun } from '../blocks/fetchOldBlock'
-import { PaymentFinder } from './payments'
+import { parseIntent, requesterOf } from '../../intents/intents.ts'
+import { TestCluster } from '../../testing/testCluster.ts'
+import { TestLightNode } from '../../testing/testLightNode.ts'
+import { fetchOldRun } from '../blocks/fetchOldBlock.ts'
+import { PaymentFinder } from './payments.ts'
 
 type Range = MessageOf<'rangeReply'>
 type Change = (blocks: readonly Block[]) => readonly Block[]

@@ -6,7 +6,7 @@ import { toHex } from '#core/encoding/bytes'
 import { GenerationMap } from '#core/generationMap'
 import type { Block, Transaction } from '#core/schema'
 import { payloadOf } from '#core/transactions/dispatcher'
-import { idOf } from '../../transactions/journal'
+import { idOf } from '../../transactions/journal.ts'
 
 /**
  * The most payments that a node remembers in order to recognise a repeat, which take about 20 MB. The

@@ -5,7 +5,7 @@ import { toHex } from '#core/encoding/bytes'
 import type { ConflictRecord, Relation } from '#core/schema'
 import { CHOICES } from '#core/state/conflicts'
 import { trustAsOf } from '#core/state/trust'
-import { CONFLICT_KIND_NAMES } from '../../social/conflictView'
+import { CONFLICT_KIND_NAMES } from '../../social/conflictView.ts'
 
 /** Returns the public key of the agent at a position in the registry. */
 export type KeyAt = (position: number) => Uint8Array

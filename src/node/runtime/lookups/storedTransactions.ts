@@ -3,9 +3,9 @@ import type { FinalTransaction } from '#shared/chain/lookups'
 import { toHex } from '#core/encoding/bytes'
 import { decode } from '#core/encoding/codec'
 import { Block } from '#core/schema'
-import type { NodeStore, StoredBlock } from '../../ports'
-import { subjectsInBytes, transactionSubject } from '../../storage/blockSubjects'
-import { idOf } from '../../transactions/journal'
+import type { NodeStore, StoredBlock } from '../../ports.ts'
+import { subjectsInBytes, transactionSubject } from '../../storage/blockSubjects.ts'
+import { idOf } from '../../transactions/journal.ts'
 
 /** The most blocks that are read for one id or one height. A crash or a partition leaves only a few rivals of a final block. */
 const MAX_RIVALS = 16

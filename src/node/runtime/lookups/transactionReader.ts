@@ -3,10 +3,10 @@ import type { TransactionStatus } from '#shared/chain/lookups'
 import { decode } from '#core/encoding/codec'
 import { Block } from '#core/schema'
 import type { Transaction } from '#core/schema'
-import type { NodeCore } from '../../full/nodeCore'
-import type { NodeStore } from '../../ports'
-import { transactionView } from '../../views/blockDetail'
-import { idOf } from '../../transactions/journal'
+import type { NodeCore } from '../../full/nodeCore.ts'
+import type { NodeStore } from '../../ports.ts'
+import { transactionView } from '../../views/blockDetail.ts'
+import { idOf } from '../../transactions/journal.ts'
 
 export class TransactionReader {
   /** The stored block that was read last, because clients tend to ask for a block's transactions in a row. */

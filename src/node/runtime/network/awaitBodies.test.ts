@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { awaitBodies } from './awaitBodies'
+import { awaitBodies } from './awaitBodies.ts'
 
 /** Returns how long the wait takes on a virtual clock if the body arrives at `arrivesAt`. */
 async function waitedMs(hash, arrivesAt) {

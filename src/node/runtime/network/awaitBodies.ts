@@ -1,6 +1,6 @@
 import type { BlockTree } from '#core/chain/blockTree'
 import { toHex } from '#core/encoding/bytes'
-import type { Clock } from '../../clock'
+import type { Clock } from '../../clock.ts'
 
 /** The longest wait for a body. It is about half a slot, so the peer can still ask another node. */
 const MAX_WAIT_MS = 600

@@ -10,9 +10,9 @@ import { RULES_VERSION } from '#core/state/version'
 import { addBlock, certificateFor, createNetwork, makeBlock, signerAt } from '#core/testing/network'
 import { decodeMessage } from '#core/encoding/wire'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
-import type { NodeCore } from '../../full/nodeCore'
-import { TestCluster } from '../../testing/testCluster'
-import { DivergenceMonitor } from './divergenceMonitor'
+import type { NodeCore } from '../../full/nodeCore.ts'
+import { TestCluster } from '../../testing/testCluster.ts'
+import { DivergenceMonitor } from './divergenceMonitor.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 const SHORT_MS = 9000

@@ -18,17 +18,17 @@ import { RULES_VERSION } from '#core/state/version'
 import { encodeMessage, PROTOCOL_MAJOR } from '#core/encoding/wire'
 import type { Message } from '#core/encoding/wire'
 import type { Status } from '#shared/views/status'
-import type { RequestName } from '../../base/messages'
-import type { NodeCore } from '../../full/nodeCore'
-import type { NodeStore, PeerId } from '../../ports'
+import type { RequestName } from '../../base/messages.ts'
+import type { NodeCore } from '../../full/nodeCore.ts'
+import type { NodeStore, PeerId } from '../../ports.ts'
 import {
   CONFLICT_WITH_AUTHORITY,
   CONFLICT_WITH_PEER,
   CONFLICTING_CERTIFICATES,
   historiesCanConflict
-} from '../../network/historyConflicts'
-import { NEWER_RULES } from '../../views/upgradeRequest'
-import { finalBlockAt } from './serveRange'
+} from '../../network/historyConflicts.ts'
+import { NEWER_RULES } from '../../views/upgradeRequest.ts'
+import { finalBlockAt } from './serveRange.ts'
 
 /** The interval between comparisons with the authority's chain while it stays connected. */
 const AUTHORITY_CHECK_MS = 15_000

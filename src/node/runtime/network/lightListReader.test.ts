@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { fail, ok } from '#core/result'
-import { PeerBook } from '../../base/peerBook'
-import { CROWDED_RETRY_BLOCKS, LIGHT_LIST_BLOCKS, LightListReader } from './lightListReader'
+import { PeerBook } from '../../base/peerBook.ts'
+import { CROWDED_RETRY_BLOCKS, LIGHT_LIST_BLOCKS, LightListReader } from './lightListReader.ts'
 
 const SERVER = { peerId: 'server', transport: 'websocket' } as const
 const TAB = { peerId: 'tab', transport: 'tab' } as const

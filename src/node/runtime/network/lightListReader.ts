@@ -2,9 +2,9 @@
 import { toHex } from '#core/encoding/bytes'
 import { encodeMessage } from '#core/encoding/wire'
 import { MAX_LISTED_LIGHT_NODES } from '#core/limits'
-import type { LightList, PeerBook } from '../../base/peerBook'
-import type { PeerId, PeerLink } from '../../ports'
-import type { PeerRequests } from '../driver/peerRequests'
+import type { LightList, PeerBook } from '../../base/peerBook.ts'
+import type { PeerId, PeerLink } from '../../ports.ts'
+import type { PeerRequests } from '../driver/peerRequests.ts'
 
 /** The blocks between two requests, and so the time in which a departure shows. */
 export const LIGHT_LIST_BLOCKS = 8

@@ -4,8 +4,8 @@
  */
 import { messageBytes } from '#core/encoding/wire'
 import { MAX_BLOCK_BYTES } from '#core/limits'
-import type { NodeStore } from '../../ports'
-import { serveRange } from './serveRange'
+import type { NodeStore } from '../../ports.ts'
+import { serveRange } from './serveRange.ts'
 
 /** Holds the 128 blocks that a newcomer may replay, unless they are more than a quarter full. */
 const MAX_CACHED_BYTES = 32 * MAX_BLOCK_BYTES

@@ -6,10 +6,10 @@ import { Certificate, VOTE_FINALISE } from '#core/schema'
 import { addBlock, certificateFor, createNetwork, makeBlock } from '#core/testing/network'
 import { decodeMessage } from '#core/encoding/wire'
 import { MemoryStore } from '#platform/memoryStore'
-import { storedBlock } from '../../storage/storedBlock'
-import { EMPTY_BATCH } from '../../ports'
-import { RangeCache } from './rangeCache'
-import { finalBlockAt } from './serveRange'
+import { storedBlock } from '../../storage/storedBlock.ts'
+import { EMPTY_BATCH } from '../../ports.ts'
+import { RangeCache } from './rangeCache.ts'
+import { finalBlockAt } from './serveRange.ts'
 
 const network = createNetwork(4)
 const LENGTH = 6

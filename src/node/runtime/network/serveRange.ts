@@ -7,7 +7,7 @@ import { decode } from '#core/encoding/codec'
 import { MAX_BLOCK_BYTES, MAX_RANGE_BLOCKS } from '#core/limits'
 import { Block, Certificate } from '#core/schema'
 import type { MessageOf } from '#core/encoding/wire'
-import type { NodeStore, StoredBlock, StoredCertificate } from '../../ports'
+import type { NodeStore, StoredBlock, StoredCertificate } from '../../ports.ts'
 
 /** The space for blocks in one reply. It is below the size limit of the message. */
 const MAX_REPLY_BYTES = 7 * MAX_BLOCK_BYTES

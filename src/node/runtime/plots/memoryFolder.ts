@@ -1,6 +1,6 @@
 /** An in-memory plot folder, for tests and for browsers without persistent storage. */
-import { PlotError } from '../../plots/plotStorage'
-import type { PlotFileHandle, PlotFolder } from '../../plots/plotStorage'
+import { PlotError } from '../../plots/plotStorage.ts'
+import type { PlotFileHandle, PlotFolder } from '../../plots/plotStorage.ts'
 
 /** A file whose buffer grows by doubling, so that a plot is not copied for every part written. */
 class MemoryFile {

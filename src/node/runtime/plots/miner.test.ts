@@ -12,11 +12,11 @@ import { PAGE_FUNCTION } from '#core/plots/leafFunctions'
 import { FIXED_TREASURY } from '#core/chain/fixedTreasury'
 import { createGenesis } from '#core/chain/genesis'
 import { signerAt, TEST_TIME } from '#core/testing/network'
-import { NodeCore } from '../../full/nodeCore'
-import { MemoryFolder } from './memoryFolder'
-import { Miner } from './miner'
-import { MinerLauncher } from './minerLauncher'
-import { PlotService } from './plotService'
+import { NodeCore } from '../../full/nodeCore.ts'
+import { MemoryFolder } from './memoryFolder.ts'
+import { Miner } from './miner.ts'
+import { MinerLauncher } from './minerLauncher.ts'
+import { PlotService } from './plotService.ts'
 
 const founder = signerAt(0)
 /** A fake helper thread that does its work on the calling thread. */

@@ -1,9 +1,9 @@
 /** Starts the proof-of-space miner and its thread when they are first needed, and stops them. */
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { SpaceCommand, SpaceView } from '#shared/space'
-import { Miner, emptySpaceView, plotFailure } from './miner'
-import type { MinerHost } from './miner'
-import type { PlotThread } from './plotService'
+import { Miner, emptySpaceView, plotFailure } from './miner.ts'
+import type { MinerHost } from './miner.ts'
+import type { PlotThread } from './plotService.ts'
 
 const NO_PLOTS: ApiFailure = {
   ok: false,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { PlotError } from '../../plots/plotStorage'
-import { MemoryFolder } from './memoryFolder'
-import { PlotService } from './plotService'
+import { PlotError } from '../../plots/plotStorage.ts'
+import { MemoryFolder } from './memoryFolder.ts'
+import { PlotService } from './plotService.ts'
 
 const OWNER = new Uint8Array(32).fill(1)
 const SEED = new Uint8Array(32).fill(2)

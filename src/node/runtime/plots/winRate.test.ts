@@ -12,10 +12,10 @@ import { plotRoot } from '#core/families/spacetime/plot'
 import { spacetime } from '#core/families/spacetime/rules'
 import { PAGE_FUNCTION } from '#core/plots/leafFunctions'
 import { RULES_VERSION } from '#core/state/version'
-import { TestCluster } from '../../testing/testCluster'
-import { MemoryFolder } from './memoryFolder'
-import { Miner } from './miner'
-import { PlotService } from './plotService'
+import { TestCluster } from '../../testing/testCluster.ts'
+import { MemoryFolder } from './memoryFolder.ts'
+import { Miner } from './miner.ts'
+import { PlotService } from './plotService.ts'
 
 /** The number of blocks over which wins are counted. */
 const BLOCKS = 40

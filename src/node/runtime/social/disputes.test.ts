@@ -16,10 +16,10 @@ import { FALSE_CLAIM_PENALTY, OPINION_BLOCKS } from '#core/state/conflicts'
 import { TEST_TIME } from '#core/testing/network'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { MemoryStore } from '#platform/memoryStore'
-import type { ScriptRunner } from '../../ports'
-import { signFalseClaim } from '../../social/falseClaim'
-import { Hub, TestClock } from '../../testing/inMemoryPorts'
-import { NodeRuntime } from '../nodeRuntime'
+import type { ScriptRunner } from '../../ports.ts'
+import { signFalseClaim } from '../../social/falseClaim.ts'
+import { Hub, TestClock } from '../../testing/inMemoryPorts.ts'
+import { NodeRuntime } from '../nodeRuntime.ts'
 
 const NAMES = ['Visitor', 'GiggleBot', 'DivaBot', 'Lighthouse']
 const [VISITOR, GIGGLE, DIVA, SERVER] = [0, 1, 2, 3]

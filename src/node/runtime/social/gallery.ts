@@ -10,12 +10,12 @@ import { GenerationMap } from '#core/generationMap'
 import { Block } from '#core/schema'
 import type { MemeRecord, Transaction } from '#core/schema'
 import { memeAt, memePosition } from '#core/state/memes'
-import type { NodeCore } from '../../full/nodeCore'
-import type { NodeStore } from '../../ports'
-import { findInTree } from '../../queries/findBlock'
-import type { FoundBlock } from '../../queries/findBlock'
-import { payloadOfDraft } from '../../social/memeContent'
-import { forecastMeme } from '../../social/memeForecast'
+import type { NodeCore } from '../../full/nodeCore.ts'
+import type { NodeStore } from '../../ports.ts'
+import { findInTree } from '../../queries/findBlock.ts'
+import type { FoundBlock } from '../../queries/findBlock.ts'
+import { payloadOfDraft } from '../../social/memeContent.ts'
+import { forecastMeme } from '../../social/memeForecast.ts'
 import {
   inspectMeme,
   memesBelow,
@@ -24,8 +24,8 @@ import {
   latestState,
   publishedMeme,
   UNAVAILABLE_CONTENT
-} from '../../social/memeView'
-import type { PublishedMeme } from '../../social/memeView'
+} from '../../social/memeView.ts'
+import type { PublishedMeme } from '../../social/memeView.ts'
 
 /** The number of meme contents cached: about ten pages, or a few hundred kilobytes. */
 const CONTENT_CACHE_SIZE = 256

@@ -1,11 +1,11 @@
 /** Answers the page's queries about memes and alliances. */
 import type { SocialView } from '#shared/social/alliances'
-import type { NodeCore } from '../../full/nodeCore'
-import type { NodeStore } from '../../ports'
-import { Gallery } from './gallery'
-import type { FetchOldBlock } from './gallery'
-import { SocialViewCache } from '../../social/socialView'
-import type { StandingsLedger } from '../../social/standings/standingsLedger'
+import type { NodeCore } from '../../full/nodeCore.ts'
+import type { NodeStore } from '../../ports.ts'
+import { Gallery } from './gallery.ts'
+import type { FetchOldBlock } from './gallery.ts'
+import { SocialViewCache } from '../../social/socialView.ts'
+import type { StandingsLedger } from '../../social/standings/standingsLedger.ts'
 
 export class SocialQueries {
   readonly gallery: Gallery

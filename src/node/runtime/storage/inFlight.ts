@@ -18,8 +18,8 @@ import { blockHash, networkIdOf, proposalBytes, transactionBytes } from '#core/c
 import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '#core/encoding/ssz'
 import { isAuthority } from '#core/transactions/rule'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
-import type { FinalPointer, NodeStore, Stored, StoredBlock } from '../../ports'
-import { subjectsOf } from '../../storage/blockSubjects'
+import type { FinalPointer, NodeStore, Stored, StoredBlock } from '../../ports.ts'
+import { subjectsOf } from '../../storage/blockSubjects.ts'
 
 /**
  * The maximum length of each list and byte string. In practice the file size limit applies first.

@@ -10,14 +10,14 @@ import { certificateFor, createNetwork, makeBlock, signerAt, TEST_TIME } from '#
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { MemoryDatabase, MemoryStore } from '#platform/memoryStore'
-import { exportNode, storeNodeContents, readNodeFile } from './nodeFile'
-import type { KeyChoice, NodeContents } from './nodeFile'
-import { NodeCore } from '../../full/nodeCore'
-import { EMPTY_BATCH } from '../../ports'
-import type { NodeStore } from '../../ports'
-import { SNAPSHOT_EVERY } from '../../storage/snapshotManager'
-import { storedBlock } from '../../storage/storedBlock'
-import { TestCluster } from '../../testing/testCluster'
+import { exportNode, storeNodeContents, readNodeFile } from './nodeFile.ts'
+import type { KeyChoice, NodeContents } from './nodeFile.ts'
+import { NodeCore } from '../../full/nodeCore.ts'
+import { EMPTY_BATCH } from '../../ports.ts'
+import type { NodeStore } from '../../ports.ts'
+import { SNAPSHOT_EVERY } from '../../storage/snapshotManager.ts'
+import { storedBlock } from '../../storage/storedBlock.ts'
+import { TestCluster } from '../../testing/testCluster.ts'
 
 const fast = createNodeFastVerifier()
 const verifier = createAsyncVerifier({

@@ -29,13 +29,13 @@ import { validatorSet } from '#core/state/worldState'
 import type { ValidatorSet } from '#core/state/worldState'
 import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '#core/encoding/ssz'
 import type { ValueOf } from '#core/encoding/ssz'
-import { checkInFlight, collectInFlight, NOTHING_IN_FLIGHT, restoreVotes, storedBlockOf } from './inFlight'
-import type { InFlight } from './inFlight'
-import { readKeyFile, importWatermark, writeKeyFile } from '../../storage/keyFile'
-import type { KeyFile } from '../../storage/keyFile'
-import { NodeCore } from '../../full/nodeCore'
-import { EMPTY_BATCH } from '../../ports'
-import { storedIdentity } from '../../storage/storedIdentity'
+import { checkInFlight, collectInFlight, NOTHING_IN_FLIGHT, restoreVotes, storedBlockOf } from './inFlight.ts'
+import type { InFlight } from './inFlight.ts'
+import { readKeyFile, importWatermark, writeKeyFile } from '../../storage/keyFile.ts'
+import type { KeyFile } from '../../storage/keyFile.ts'
+import { NodeCore } from '../../full/nodeCore.ts'
+import { EMPTY_BATCH } from '../../ports.ts'
+import { storedIdentity } from '../../storage/storedIdentity.ts'
 import type {
   CommitBatch,
   Identity,
@@ -45,7 +45,7 @@ import type {
   Stored,
   StoredBlock,
   StoredCertificate
-} from '../../ports'
+} from '../../ports.ts'
 
 /** The first bytes of every node file. The digit is the format version. */
 const MAGIC = utf8('quorumble-node-1\n')

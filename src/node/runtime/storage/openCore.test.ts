@@ -5,8 +5,8 @@ import { encode } from '#core/encoding/codec'
 import { Genesis } from '#core/schema'
 import { TEST_TIME } from '#core/testing/network'
 import { MemoryDatabase, MemoryStore } from '#platform/memoryStore'
-import { StoreError } from '../../ports'
-import { openCore } from './openCore'
+import { StoreError } from '../../ports.ts'
+import { openCore } from './openCore.ts'
 
 const [AUTHORITY, VISITOR] = [1, 2].map(byte => ({ name: 'Ada', secretKey: new Uint8Array(32).fill(byte) }))
 

@@ -3,8 +3,8 @@ import { decodeGenesis } from '#core/chain/genesis'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { equalBytes } from '#core/encoding/bytes'
 import { isAuthority } from '#core/transactions/rule'
-import type { NodeStore } from '../../ports'
-import type { NodeContents } from './nodeFile'
+import type { NodeStore } from '../../ports.ts'
+import type { NodeContents } from './nodeFile.ts'
 
 /** Whether the file has the authority's key, unless the store already has that key and the file's blocks. */
 export async function restoresAuthority(store: NodeStore, { genesis, key, final }: NodeContents): Promise<boolean> {

@@ -1,7 +1,7 @@
 /** Performs a full node's effects on its store, and reports each result to the core as an input. */
-import type { Effect, Input } from '../../base/messages'
-import type { StoredChunk } from '../../ports'
-import type { StoreWriter } from '../../storage/storeWriter'
+import type { Effect, Input } from '../../base/messages.ts'
+import type { StoredChunk } from '../../ports.ts'
+import type { StoreWriter } from '../../storage/storeWriter.ts'
 
 interface StoreEffectsHost {
   input(input: Extract<Input, { type: 'stored' | 'chunks' | 'chunksKept' }>): void

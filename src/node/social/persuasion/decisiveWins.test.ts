@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { rivalWins } from './decisiveWins'
+import { rivalWins } from './decisiveWins.ts'
 
 /** The proposer votes for its own block at once. */
 const race = (own: number[], rival: number[]) =>

@@ -10,11 +10,11 @@ import { evaluateBlock, NEUTRAL_FACTS, technicalScore } from '#core/opinions/blo
 import { decodeOpinion } from '#core/opinions/opinion'
 import { quorumWeight } from '#core/state/worldState'
 import { TX_MEME } from '#core/transactions/dispatcher'
-import type { NodeCore } from '../../full/nodeCore'
-import { isBot, personalityOfRecord } from '../../queries/personality'
-import { bestMemeQuality, moodOf, relationFacts, slightAgeOf } from '../../voting/blockEvaluator'
-import { factsOf } from './persuasionView'
-import { delaySlots, gainsOf } from './stance'
+import type { NodeCore } from '../../full/nodeCore.ts'
+import { isBot, personalityOfRecord } from '../../queries/personality.ts'
+import { bestMemeQuality, moodOf, relationFacts, slightAgeOf } from '../../voting/blockEvaluator.ts'
+import { factsOf } from './persuasionView.ts'
+import { delaySlots, gainsOf } from './stance.ts'
 
 /** The slots at which a validator's vote is due for a block, and for a worse-ranked rival (R3). */
 export interface VoteTimes {

@@ -7,11 +7,11 @@ import { toHex } from '#core/encoding/bytes'
 import { chaos } from '#core/families/chaos/rules'
 import { personalityOf } from '#core/opinions/personalities'
 import type { Personality } from '#core/opinions/personalities'
-import { TestCluster } from '../../testing/testCluster'
-import { parseIntent, requesterOf } from '../../intents/intents'
-import { Narrator } from '../../views/narrator'
-import { candidatesOn } from '../../views/nodeViews'
-import { persuasionView } from './persuasionView'
+import { TestCluster } from '../../testing/testCluster.ts'
+import { parseIntent, requesterOf } from '../../intents/intents.ts'
+import { Narrator } from '../../views/narrator.ts'
+import { candidatesOn } from '../../views/nodeViews.ts'
+import { persuasionView } from './persuasionView.ts'
 
 const PARAMETERS = { minCommittee: 1, heartbeatTtl: 100_000 }
 const CHAOS = { ...PARAMETERS, config: playgroundConfig(chaos.defaultConfig(0)) }

@@ -3,7 +3,7 @@ import { CAST } from '#shared/social/bots'
 import { evaluateBlock, MAX_TASTE_SLOTS, NEUTRAL_FACTS } from '#core/opinions/blockEvaluation'
 import { PERSONALITIES, personalityOf } from '#core/opinions/personalities'
 import type { Personality } from '#core/opinions/personalities'
-import { delaySlots, objectionOf, swayOf } from './stance'
+import { delaySlots, objectionOf, swayOf } from './stance.ts'
 
 const SEED = { judge: new Uint8Array(32), block: new Uint8Array(32).fill(7) }
 const calm = (type: Parameters<typeof personalityOf>[0]): Personality => ({ ...personalityOf(type), chaos: 0 })

@@ -8,10 +8,10 @@ import { recentMemes } from '#core/state/memes'
 import { activeAlliances, fameAfter } from '#core/state/trust'
 import type { WorldState } from '#core/state/worldState'
 import { payloadOf } from '#core/transactions/dispatcher'
-import type { BlockEarnings } from './blockEarnings'
-import { allianceEffect, alliancesOnlyIn, alliesIn, previewBreak } from './influenceSteps'
-import type { ExecutedBlock, InfluenceStep } from './influenceSteps'
-import type { JudgedProposal } from './judgedProposals'
+import type { BlockEarnings } from './blockEarnings.ts'
+import { allianceEffect, alliancesOnlyIn, alliesIn, previewBreak } from './influenceSteps.ts'
+import type { ExecutedBlock, InfluenceStep } from './influenceSteps.ts'
+import type { JudgedProposal } from './judgedProposals.ts'
 
 /** The most ended alliances, and the most declined offers, that are remembered: two full sets. */
 const MAX_ENDED = 2 * MAX_ALLIANCES_PER_AGENT

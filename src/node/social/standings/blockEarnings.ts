@@ -8,8 +8,8 @@ import type { AllianceRecord } from '#core/schema'
 import { rewardWeightsOf } from '#core/state/miningPool'
 import { activeAlliances } from '#core/state/trust'
 import { TX_INVITE, TX_REGISTER } from '#core/transactions/dispatcher'
-import { replay } from './influenceSteps'
-import type { ExecutedBlock } from './influenceSteps'
+import { replay } from './influenceSteps.ts'
+import type { ExecutedBlock } from './influenceSteps.ts'
 
 /** Amounts are in thousandths of a unit, by public key in hex. */
 export interface BlockEarnings {

@@ -14,9 +14,9 @@ import { activeAlliances, trustIn } from '#core/state/trust'
 import type { InfluenceParts } from '#core/state/trust'
 import type { WorldState } from '#core/state/worldState'
 import { payloadOf, TX_MEME, TX_SOCIAL } from '#core/transactions/dispatcher'
-import { personalityOfRecord } from '../../queries/personality'
-import type { ExecutedBlock } from './influenceSteps'
-import type { JudgedProposal } from './judgedProposals'
+import { personalityOfRecord } from '../../queries/personality.ts'
+import type { ExecutedBlock } from './influenceSteps.ts'
+import type { JudgedProposal } from './judgedProposals.ts'
 
 /** The blocks in a row for which an agent must lead, so that a momentary lead is not enough. */
 export const LEAD_BLOCKS = 5

@@ -5,9 +5,9 @@ import { decodeOpinion } from '#core/opinions/opinion'
 import type { DecodedOpinion } from '#core/opinions/opinion'
 import type { BlockEntry } from '#core/chain/blockTree'
 import type { WorldState } from '#core/state/worldState'
-import type { NodeCore } from '../../full/nodeCore'
-import { decisiveWins } from '../persuasion/decisiveWins'
-import { stancesOn } from '../persuasion/persuasionView'
+import type { NodeCore } from '../../full/nodeCore.ts'
+import { decisiveWins } from '../persuasion/decisiveWins.ts'
+import { stancesOn } from '../persuasion/persuasionView.ts'
 
 export interface JudgedOpinion extends DecodedOpinion {
   readonly judge: Uint8Array

@@ -9,10 +9,10 @@ import { memeId } from '#core/state/memes'
 import { influenceOf, trustIn } from '#core/state/trust'
 import { addBlock, compose, signerAt } from '#core/testing/network'
 import { Room, TERMS } from '#core/testing/room'
-import type { NodeCore } from '../../full/nodeCore'
-import { OpinionIndex } from '../../voting/opinionIndex'
-import { LEAD_BLOCKS } from './goalTracker'
-import { STANDINGS_BLOCKS, StandingsLedger } from './standingsLedger'
+import type { NodeCore } from '../../full/nodeCore.ts'
+import { OpinionIndex } from '../../voting/opinionIndex.ts'
+import { LEAD_BLOCKS } from './goalTracker.ts'
+import { STANDINGS_BLOCKS, StandingsLedger } from './standingsLedger.ts'
 
 const [LOVE, DISLIKE] = [1, 3]
 const [SUPPORT, OPPOSE, PAY] = [1, 2, 3]

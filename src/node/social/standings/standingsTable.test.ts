@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { InfluenceParts } from '#core/state/trust'
-import { leadersOf, standingRows } from './standingsTable'
+import { leadersOf, standingRows } from './standingsTable.ts'
 
 it('lists the leaders of a hall, and the own agent with its rank among all members', () => {
   const all = new Map(Array.from({ length: 300 }, (_, i) => [`key ${i}`, { influence: i } as InfluenceParts]))

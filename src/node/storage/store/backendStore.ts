@@ -4,7 +4,7 @@
  */
 import { KEY_IN_USE } from '#core/consensus/voteGuard'
 import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
-import { EMPTY_BATCH } from '../../ports'
+import { EMPTY_BATCH } from '../../ports.ts'
 import type {
   CommitBatch,
   HeaderSelection,
@@ -22,12 +22,12 @@ import type {
   StoredStateHeader,
   StoreFinding,
   StoreUsage
-} from '../../ports'
-import { commit } from './commits'
-import { WatermarkGuard } from './watermarkGuard'
-import { isSealed, KeyAccess } from './keyAccess'
-import { castVote, closeAfterCheckpoint, readSigningWatermark, reopenHeights, replaceIdentity } from './voteRecords'
-import type { OpenWatermark } from './watermarkStore'
+} from '../../ports.ts'
+import { commit } from './commits.ts'
+import { WatermarkGuard } from './watermarkGuard.ts'
+import { isSealed, KeyAccess } from './keyAccess.ts'
+import { castVote, closeAfterCheckpoint, readSigningWatermark, reopenHeights, replaceIdentity } from './voteRecords.ts'
+import type { OpenWatermark } from './watermarkStore.ts'
 import {
   finalBlocks,
   forgetTransactions,
@@ -37,12 +37,12 @@ import {
   load,
   loadChain,
   MAX_READ_BLOCKS
-} from './chainQueries'
-import { checkStorable, validateRecord } from './records'
-import type { Meta } from './records'
-import { storeChunks } from './snapshots'
-import { indexTransactions } from './transactionIndex'
-import type { StorageBackend, StoreQuery, Step } from './transaction'
+} from './chainQueries.ts'
+import { checkStorable, validateRecord } from './records.ts'
+import type { Meta } from './records.ts'
+import { storeChunks } from './snapshots.ts'
+import { indexTransactions } from './transactionIndex.ts'
+import type { StorageBackend, StoreQuery, Step } from './transaction.ts'
 
 /**
  * Runs a step against an asynchronous database. Rows are validated like input from a peer, because

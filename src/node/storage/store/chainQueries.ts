@@ -2,11 +2,11 @@
  * Store steps that load the chain at start-up, write the genesis and read final blocks for peers.
  */
 import { equalBytes } from '#core/encoding/bytes'
-import { StoreError } from '../../ports'
-import type { HeaderSelection, Stored, StoredBlock, StoredChain, StoredHistory } from '../../ports'
-import { newestSnapshot } from './snapshots'
-import { loadStateHeaders } from './stateHeaders'
-import type { Range, Step, Transaction } from './transaction'
+import { StoreError } from '../../ports.ts'
+import type { HeaderSelection, Stored, StoredBlock, StoredChain, StoredHistory } from '../../ports.ts'
+import { newestSnapshot } from './snapshots.ts'
+import { loadStateHeaders } from './stateHeaders.ts'
+import type { Range, Step, Transaction } from './transaction.ts'
 
 /**
  * The maximum number of blocks in one read. Many such results must fit in memory, and a peer that

@@ -2,12 +2,12 @@
  * Applies one commit batch. It writes the blocks, certificates, snapshot and final pointer, and
  * deletes the data that they replace.
  */
-import { CERTIFICATE_KINDS, newerFinalPointer } from '../../ports'
-import type { CommitBatch, FinalPointer } from '../../ports'
-import { closeUpTo } from './voteRecords'
-import { storeSnapshot } from './snapshots'
-import { storeStateHeaders } from './stateHeaders'
-import type { Step, Transaction } from './transaction'
+import { CERTIFICATE_KINDS, newerFinalPointer } from '../../ports.ts'
+import type { CommitBatch, FinalPointer } from '../../ports.ts'
+import { closeUpTo } from './voteRecords.ts'
+import { storeSnapshot } from './snapshots.ts'
+import { storeStateHeaders } from './stateHeaders.ts'
+import type { Step, Transaction } from './transaction.ts'
 
 export function* commit(
   tx: Transaction,

@@ -3,10 +3,10 @@
  * this handle. Encryption and decryption happen outside the store.
  */
 import { equalBytes } from '#core/encoding/bytes'
-import { StoreError } from '../../ports'
-import type { Identity, SealedKey } from '../../ports'
-import type { StoredKey } from './records'
-import type { Step, Transaction } from './transaction'
+import { StoreError } from '../../ports.ts'
+import type { Identity, SealedKey } from '../../ports.ts'
+import type { StoredKey } from './records.ts'
+import type { Step, Transaction } from './transaction.ts'
 
 export const isSealed = (stored: StoredKey): stored is SealedKey => 'sealed' in stored
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { MemoryTables } from './memoryTables'
+import { MemoryTables } from './memoryTables.ts'
 
 it('reads, writes and prunes a long chain without visiting its other rows', () => {
   const visited = new Set<number>()

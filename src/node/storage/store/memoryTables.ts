@@ -1,6 +1,6 @@
 /** In-memory store tables, used by the simulator and by browsers that deny persistent storage. */
-import { runStepSync, CHAIN_TABLES, compareRows, Transaction } from './transaction'
-import type { Changes, StoreQuery, Step, Table } from './transaction'
+import { runStepSync, CHAIN_TABLES, compareRows, Transaction } from './transaction.ts'
+import type { Changes, StoreQuery, Step, Table } from './transaction.ts'
 
 /** The union of the fields of all tables' rows. */
 interface Row {

@@ -1,6 +1,6 @@
 /** Defines the records that a node stores, on any backend, and the checks that validate them. */
 import type { VoteRow } from '#core/consensus/voteGuard'
-import { CERTIFICATE_KINDS, StoreError } from '../../ports'
+import { CERTIFICATE_KINDS, StoreError } from '../../ports.ts'
 import type {
   FinalPointer,
   Identity,
@@ -10,7 +10,7 @@ import type {
   StoredChunk,
   StoredSnapshot,
   StoredStateHeader
-} from '../../ports'
+} from '../../ports.ts'
 
 /**
  * The maximum number of subjects that index one block. It is more than a block's

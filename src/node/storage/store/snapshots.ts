@@ -2,10 +2,10 @@
  * Store steps for snapshots, which share their chunks. The newest RETAINED_SNAPSHOTS snapshots are
  * retained, and unreferenced chunks are deleted in the same transaction.
  */
-import { RETAINED_SNAPSHOTS, StoreError } from '../../ports'
-import type { CommitBatch, LoadedSnapshot, StoredChunk } from '../../ports'
-import { validateRecord } from './records'
-import type { Step, Transaction } from './transaction'
+import { RETAINED_SNAPSHOTS, StoreError } from '../../ports.ts'
+import type { CommitBatch, LoadedSnapshot, StoredChunk } from '../../ports.ts'
+import { validateRecord } from './records.ts'
+import type { Step, Transaction } from './transaction.ts'
 
 /**
  * Stores a snapshot and deletes the old snapshots and chunks that it replaces.

@@ -2,8 +2,8 @@
  * Stores state headers, retaining the first of each epoch and the newest overall. Block pruning
  * never deletes them.
  */
-import type { HeaderSelection, StoredStateHeader } from '../../ports'
-import type { Step, Transaction } from './transaction'
+import type { HeaderSelection, StoredStateHeader } from '../../ports.ts'
+import type { Step, Transaction } from './transaction.ts'
 
 /**
  * The most state headers that a full node holds in memory, after which the oldest is dropped. They take

@@ -9,9 +9,9 @@
  * the simulator synchronous, and databases answer asynchronously. A step must not wait for anything
  * else, because an IndexedDB transaction commits as soon as it has no pending request.
  */
-import type { StoreUsage } from '../../ports'
-import { checkStorable } from './records'
-import type { Meta, Rows } from './records'
+import type { StoreUsage } from '../../ports.ts'
+import { checkStorable } from './records.ts'
+import type { Meta, Rows } from './records.ts'
 
 export type Table = 'meta' | keyof Rows
 /** Tables whose rows can be fetched from peers again. */

@@ -1,5 +1,5 @@
 /** The store step that indexes by transaction id the blocks which releases up to 0.10.0 stored without those subjects. */
-import type { Step, Transaction } from './transaction'
+import type { Step, Transaction } from './transaction.ts'
 
 /** The heights that one step indexes. They are few, because votes wait for the store meanwhile. */
 const HEIGHTS_PER_STEP = 32

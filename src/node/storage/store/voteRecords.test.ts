@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { abstentionToRow } from '#core/consensus/abstention'
-import { closeUpTo, castVote } from './voteRecords'
-import { MemoryTables } from './memoryTables'
-import { Transaction } from './transaction'
-import type { Step } from './transaction'
+import { closeUpTo, castVote } from './voteRecords.ts'
+import { MemoryTables } from './memoryTables.ts'
+import { Transaction } from './transaction.ts'
+import type { Step } from './transaction.ts'
 
 const TERMS = { epochLength: 2, lookahead: 2 }
 

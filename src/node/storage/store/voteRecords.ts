@@ -5,11 +5,11 @@
 import { equalBytes } from '#core/encoding/bytes'
 import { admitVote } from '#core/consensus/voteGuard'
 import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
-import type { Identity, SigningWatermark, SealedKey, StoredBlock, StoredCertificate } from '../../ports'
-import type { KeyAccess } from './keyAccess'
-import type { LoadedWatermark } from './watermarkStore'
-import { storeJournal } from './chainQueries'
-import type { Step, Transaction } from './transaction'
+import type { Identity, SigningWatermark, SealedKey, StoredBlock, StoredCertificate } from '../../ports.ts'
+import type { KeyAccess } from './keyAccess.ts'
+import type { LoadedWatermark } from './watermarkStore.ts'
+import { storeJournal } from './chainQueries.ts'
+import type { Step, Transaction } from './transaction.ts'
 
 /**
  * Returns a summary of what the key has signed according to this database. The extra field

@@ -3,13 +3,13 @@
  * height (see watermarkStore.ts). It reconciles the database with the watermark at start-up and
  * raises the watermark for every vote record.
  */
-import { StoreError } from '../../ports'
-import type { Identity, SigningWatermark, StoreFinding } from '../../ports'
-import type { KeyAccess } from './keyAccess'
-import { maxWatermark, OvertakenError } from './watermarkStore'
-import type { WatermarkStore, OpenWatermark } from './watermarkStore'
-import { reconcileWithWatermark } from './voteRecords'
-import type { StorageBackend, Step, Transaction } from './transaction'
+import { StoreError } from '../../ports.ts'
+import type { Identity, SigningWatermark, StoreFinding } from '../../ports.ts'
+import type { KeyAccess } from './keyAccess.ts'
+import { maxWatermark, OvertakenError } from './watermarkStore.ts'
+import type { WatermarkStore, OpenWatermark } from './watermarkStore.ts'
+import { reconcileWithWatermark } from './voteRecords.ts'
+import type { StorageBackend, Step, Transaction } from './transaction.ts'
 
 interface Opened {
   owned: boolean

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
-import { encodeWatermark, newestRecord, WatermarkStore, EMPTY_WATERMARK } from './watermarkStore'
+import { encodeWatermark, newestRecord, WatermarkStore, EMPTY_WATERMARK } from './watermarkStore.ts'
 
 function decodeWatermark(file: Uint8Array) {
   const { height, promises } = newestRecord(file)

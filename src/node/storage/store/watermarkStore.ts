@@ -11,8 +11,8 @@
  * same key with separate databases cannot see each other's records. The second node sees that the
  * watermark has changed since its last read, and does not sign.
  */
-import { StoreError } from '../../ports'
-import type { Identity, SigningWatermark } from '../../ports'
+import { StoreError } from '../../ports.ts'
+import type { Identity, SigningWatermark } from '../../ports.ts'
 
 /**
  * Opens a key's watermark, creating it if necessary. Resolves to null if the platform has nowhere

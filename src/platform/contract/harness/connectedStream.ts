@@ -2,8 +2,8 @@
 import type { Connection, MessageStream, Stream } from '@libp2p/interface'
 import { webSockets } from '@libp2p/websockets'
 import { onTestFinished } from 'vitest'
-import { createNode } from '../../libp2p/createNode'
-import type { NodeInit, NodeParts } from '../../libp2p/createNode'
+import { createNode } from '../../libp2p/createNode.ts'
+import type { NodeInit, NodeParts } from '../../libp2p/createNode.ts'
 
 export const STREAM_PROTOCOL = '/test/1'
 

@@ -1,4 +1,4 @@
-import { createBrowserNetwork } from '../../browser/createBrowserNetwork'
+import { createBrowserNetwork } from '../../browser/createBrowserNetwork.ts'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import type { Network } from '#node/ports'
 

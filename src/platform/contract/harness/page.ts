@@ -1,5 +1,5 @@
-import { serveRtc } from '../../browser/rtcBroker'
-import type { Command, HarnessOptions, Reply } from './harness.worker'
+import { serveRtc } from '../../browser/rtcBroker.ts'
+import type { Command, HarnessOptions, Reply } from './harness.worker.ts'
 
 /**
  * A minimal page that runs a network in a worker, for e2e/network.spec.ts. The URL hash holds the

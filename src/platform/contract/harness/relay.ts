@@ -1,4 +1,4 @@
-import { createRelayNetwork } from '../../server/relayNode'
+import { createRelayNetwork } from '../../server/relayNode.ts'
 
 /**
  * Runs a relay in its own process, so that a test can kill it. Prints the relay's address and exits

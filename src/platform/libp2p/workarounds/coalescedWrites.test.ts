@@ -1,8 +1,8 @@
 import { once } from 'node:events'
 import type { Stream } from '@libp2p/interface'
 import { expect, it, vi } from 'vitest'
-import { connectStream } from '../../contract/harness/connectedStream'
-import { flushWrites, MAX_COALESCED_BYTES } from './coalescedWrites'
+import { connectStream } from '../../contract/harness/connectedStream.ts'
+import { flushWrites, MAX_COALESCED_BYTES } from './coalescedWrites.ts'
 
 async function readAll(stream: Stream): Promise<number[]> {
   const bytes: number[] = []

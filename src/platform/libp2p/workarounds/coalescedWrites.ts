@@ -1,6 +1,6 @@
 import type { MessageStream } from '@libp2p/interface'
 import { concat } from '#core/encoding/bytes'
-import { afterThisTask } from '../afterThisTask'
+import { afterThisTask } from '../afterThisTask.ts'
 
 /** The most bytes that wait on one connection. Above this, the cost of a write lies in its bytes. */
 export const MAX_COALESCED_BYTES = 16 * 1024

@@ -4,8 +4,8 @@ import { randomBytes } from 'node:crypto'
 import { webSockets } from '@libp2p/websockets'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { createNode } from '../createNode'
-import { COMPRESSED_GOSSIP_PROTOCOL, topicName } from '../protocols'
+import { createNode } from '../createNode.ts'
+import { COMPRESSED_GOSSIP_PROTOCOL, topicName } from '../protocols.ts'
 
 const NETWORK_ID = 'compression'
 const TOPIC = topicName(NETWORK_ID, 'vote')

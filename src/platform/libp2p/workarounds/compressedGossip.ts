@@ -1,9 +1,9 @@
 /** Lets gossipsub use compressed streams as if they were its own. */
 import type { Connection, Stream } from '@libp2p/interface'
-import { asError } from '../frames'
-import type { GossipBatcher } from './gossipBatcher'
-import { GossipDecompressor } from '../gossipCodec'
-import { COMPRESSED_GOSSIP_PROTOCOL, GOSSIPSUB_PROTOCOL } from '../protocols'
+import { asError } from '../frames.ts'
+import type { GossipBatcher } from './gossipBatcher.ts'
+import { GossipDecompressor } from '../gossipCodec.ts'
+import { COMPRESSED_GOSSIP_PROTOCOL, GOSSIPSUB_PROTOCOL } from '../protocols.ts'
 
 /** Opens a batched and compressed gossip stream. */
 export async function openGossipStream(connection: Connection, batcher: GossipBatcher): Promise<Stream> {

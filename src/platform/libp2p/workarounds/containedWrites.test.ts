@@ -1,7 +1,7 @@
 /** Vitest fails the run on an uncaught exception, which is how yamux reports these writes. */
 import { once } from 'node:events'
 import { expect, it } from 'vitest'
-import { connectStream, STREAM_PROTOCOL } from '../../contract/harness/connectedStream'
+import { connectStream, STREAM_PROTOCOL } from '../../contract/harness/connectedStream.ts'
 
 /** Yamux returns credit once half of the window is used, and its smallest window has 256 KiB. */
 const MIN_WINDOW_UPDATE_BYTES = 128 * 1024

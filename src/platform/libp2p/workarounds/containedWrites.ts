@@ -1,5 +1,5 @@
 import type { MessageStream } from '@libp2p/interface'
-import { asError } from '../frames'
+import { asError } from '../frames.ts'
 
 /**
  * Makes a write to a closed connection abort its multiplexer instead of throwing. Frames are written

@@ -1,7 +1,7 @@
 import type { Connection } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import { describe, expect, it } from 'vitest'
-import { EstablishedLinks } from './establishedLinks'
+import { EstablishedLinks } from './establishedLinks.ts'
 
 const connection = (address: string, change: Partial<Connection> = {}) =>
   ({ remoteAddr: multiaddr(address), status: 'open', direction: 'inbound', ...change }) as Connection

@@ -1,5 +1,5 @@
 import type { Connection } from '@libp2p/interface'
-import { transportOf } from '../linkManager'
+import { transportOf } from '../linkManager.ts'
 
 /**
  * Tells working connections from WebRTC connections that never came up. When a dialler gives up on

@@ -1,8 +1,8 @@
 import type { Stream } from '@libp2p/interface'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { GossipBatcher } from './gossipBatcher'
-import { GossipDecompressor } from '../gossipCodec'
-import { GOSSIP_BATCH_MS, MAX_GOSSIP_BATCH_MS } from '../limits'
+import { GossipBatcher } from './gossipBatcher.ts'
+import { GossipDecompressor } from '../gossipCodec.ts'
+import { GOSSIP_BATCH_MS, MAX_GOSSIP_BATCH_MS } from '../limits.ts'
 
 describe('GossipBatcher', () => {
   let sent: number[][]

@@ -1,8 +1,8 @@
 import type { Stream } from '@libp2p/interface'
-import { BatchEncoder } from '../batchEncoder'
-import type { Outlet } from '../batchEncoder'
-import { flushWrites } from './coalescedWrites'
-import { GOSSIP_BATCH_MS, GOSSIP_BATCH_MS_PER_PEER, MAX_GOSSIP_BATCH_MS } from '../limits'
+import { BatchEncoder } from '../batchEncoder.ts'
+import type { Outlet } from '../batchEncoder.ts'
+import { flushWrites } from './coalescedWrites.ts'
+import { GOSSIP_BATCH_MS, GOSSIP_BATCH_MS_PER_PEER, MAX_GOSSIP_BATCH_MS } from '../limits.ts'
 
 interface StreamOutlet extends Outlet {
   send: Stream['send']

@@ -4,12 +4,12 @@ import { randomBytes } from 'node:crypto'
 import { TopicValidatorResult } from '@libp2p/gossipsub'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { startBareNode } from '../../contract/harness/connectedStream'
-import { MIN_SHARING_STREAMS } from '../batchEncoder'
-import type { NodeParts } from '../createNode'
-import { GossipCompressor } from '../gossipCodec'
-import { forwardToAll } from './gossipForwarding'
-import { topicName } from '../protocols'
+import { startBareNode } from '../../contract/harness/connectedStream.ts'
+import { MIN_SHARING_STREAMS } from '../batchEncoder.ts'
+import type { NodeParts } from '../createNode.ts'
+import { GossipCompressor } from '../gossipCodec.ts'
+import { forwardToAll } from './gossipForwarding.ts'
+import { topicName } from '../protocols.ts'
 
 const TOPIC = topicName('test', 'vote')
 const eventually = () => ({ timeout: scaledTimeout(20_000), interval: 20 })

@@ -2,8 +2,8 @@ import type { GossipSub, Message } from '@libp2p/gossipsub'
 import { RPC } from '@libp2p/gossipsub/message'
 import { concat } from '#core/encoding/bytes'
 import type { PeerId } from '#node/ports'
-import { MIN_SHARING_STREAMS } from '../batchEncoder'
-import { SCORE_THRESHOLDS } from '../gossip'
+import { MIN_SHARING_STREAMS } from '../batchEncoder.ts'
+import { SCORE_THRESHOLDS } from '../gossip.ts'
 
 /** Gossipsub's class has these public members, which its exported interface omits. */
 type WithStreams = GossipSub & {

@@ -1,7 +1,7 @@
 import type { Connection, Stream } from '@libp2p/interface'
 import type { GossipSub, GossipSubComponents } from '@libp2p/gossipsub'
 import { expect, it, vi } from 'vitest'
-import { GossipGate } from './gossipGate'
+import { GossipGate } from './gossipGate.ts'
 
 type Registrar = GossipSubComponents['registrar']
 

@@ -1,9 +1,9 @@
 import type { Connection, Stream, Topology } from '@libp2p/interface'
 import type { GossipSub, GossipSubComponents } from '@libp2p/gossipsub'
-import { decompressed, openGossipStream } from './compressedGossip'
-import { GossipBatcher } from './gossipBatcher'
-import { GOSSIP_ATTACH_INTERVAL_MS } from '../limits'
-import { COMPRESSED_GOSSIP_PROTOCOL, GOSSIPSUB_PROTOCOL } from '../protocols'
+import { decompressed, openGossipStream } from './compressedGossip.ts'
+import { GossipBatcher } from './gossipBatcher.ts'
+import { GOSSIP_ATTACH_INTERVAL_MS } from '../limits.ts'
+import { COMPRESSED_GOSSIP_PROTOCOL, GOSSIPSUB_PROTOCOL } from '../protocols.ts'
 
 type Registrar = GossipSubComponents['registrar']
 

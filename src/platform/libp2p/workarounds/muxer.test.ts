@@ -2,8 +2,8 @@ import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { expect, it, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts.mjs'
-import { connectStream } from '../../contract/harness/connectedStream'
-import { readFrames, writeFrame } from '../frames'
+import { connectStream } from '../../contract/harness/connectedStream.ts'
+import { readFrames, writeFrame } from '../frames.ts'
 
 /** Yamux returns credit once half of the window is used, and its smallest window has 256 KiB. */
 const MIN_WINDOW_UPDATE_BYTES = 128 * 1024

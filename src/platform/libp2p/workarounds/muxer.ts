@@ -1,7 +1,7 @@
 import type { StreamMuxerFactory } from '@libp2p/interface'
 import { yamux } from '@libp2p/yamux'
-import { coalesceWrites } from './coalescedWrites'
-import { containWrites } from './containedWrites'
+import { coalesceWrites } from './coalescedWrites.ts'
+import { containWrites } from './containedWrites.ts'
 
 /**
  * Yamux pings only to learn the round-trip time, from which it sizes its windows. At its default of

@@ -1,8 +1,8 @@
 import { circuitRelayTransport } from '@libp2p/circuit-relay-v2'
 import type { Transport } from '@libp2p/interface'
-import { asError } from '../frames'
-import { EXCHANGE_TIMEOUT_MS } from '../limits'
-import type { Reservations } from '../relayManager'
+import { asError } from '../frames.ts'
+import { EXCHANGE_TIMEOUT_MS } from '../limits.ts'
+import type { Reservations } from '../relayManager.ts'
 
 /**
  * The part of the circuit relay transport that makes reservations. The library declares the

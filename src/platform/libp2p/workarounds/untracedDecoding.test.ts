@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { expect, it } from 'vitest'
-import { connectStream } from '../../contract/harness/connectedStream'
+import { connectStream } from '../../contract/harness/connectedStream.ts'
 
 const isTraced = (): boolean => new Error('probe').stack!.includes('\n')
 

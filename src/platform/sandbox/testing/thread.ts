@@ -3,8 +3,8 @@
  * agent.worker.ts.
  */
 import { parentPort } from 'node:worker_threads'
-import { serveSandbox } from '../serve'
-import type { SandboxJob } from '../serve'
+import { serveSandbox } from '../serve.ts'
+import type { SandboxJob } from '../serve.ts'
 
 const serving = serveSandbox(note => parentPort?.postMessage(note))
 parentPort?.on('message', (job: SandboxJob) => void serving.then(serve => serve(job)))

@@ -1,8 +1,8 @@
 /** What the runner needs to know about an attack. */
 import type { Tally } from '#shared/lab/longestChainAttacks'
 import type { ChainBlock } from '#shared/lab/longestChain'
-import type { ChainRun } from '../chainRun'
-import type { MinerStrategy } from '../minerStrategy'
+import type { ChainRun } from '../chainRun.ts'
+import type { MinerStrategy } from '../minerStrategy.ts'
 
 /** The setup of one run. Its strategies hold that run's state, so a plan is used once. */
 export interface AttackPlan {

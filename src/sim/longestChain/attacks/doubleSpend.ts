@@ -5,8 +5,8 @@
  */
 import { ATTACKER, MERCHANT, giveUpDeficit, type DoubleSpendEvent } from '#shared/lab/longestChainAttacks'
 import { GENESIS, ancestorAt } from '#shared/lab/longestChain'
-import { HONEST, type Miner, type MinerStrategy } from '../minerStrategy'
-import type { AttackPlan } from './attackPlan'
+import { HONEST, type Miner, type MinerStrategy } from '../minerStrategy.ts'
+import type { AttackPlan } from './attackPlan.ts'
 
 const heightOf = (miner: Miner, block = miner.tip()): number => miner.blocks[block]!.height
 

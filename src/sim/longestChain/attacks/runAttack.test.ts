@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { ATTACKER, MERCHANT, giveUpDeficit } from '#shared/lab/longestChainAttacks'
 import type { Attack, AttackBatch, AttackRun } from '#shared/lab/longestChainAttacks'
 import { ancestorAt } from '#shared/lab/longestChain'
-import { runAttacks, traceAttack } from './runAttack'
+import { runAttacks, traceAttack } from './runAttack.ts'
 
 function tracesOf(attack: Attack, count: number): AttackRun[] {
   return Array.from({ length: count }, (_, index) => {

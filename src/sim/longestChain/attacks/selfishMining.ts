@@ -4,8 +4,8 @@
  */
 import { ATTACKER, type SelfishEvent } from '#shared/lab/longestChainAttacks'
 import { GENESIS, ancestorAt } from '#shared/lab/longestChain'
-import { HONEST, type MinerStrategy } from '../minerStrategy'
-import { tallyChain, type AttackPlan } from './attackPlan'
+import { HONEST, type MinerStrategy } from '../minerStrategy.ts'
+import { tallyChain, type AttackPlan } from './attackPlan.ts'
 
 /**
  * @param gammaPercent the share of the honest hash power that mines on the attacker's block in a

@@ -1,6 +1,6 @@
 /** A Sybil attack: one participant runs several nodes, each of which follows the protocol. */
 import { ATTACKER, SYBIL_OTHERS } from '#shared/lab/longestChainAttacks'
-import { tallyChain, type AttackPlan } from './attackPlan'
+import { tallyChain, type AttackPlan } from './attackPlan.ts'
 
 export function planSybil(identities: number, chances: 'identity' | 'hashPower', height: number): AttackPlan {
   // The attacker's identities divide one participant's hash power among themselves.

@@ -1,10 +1,10 @@
 /** Reads the texts of a workbook, with the formatting that changes their meaning. */
-import { marked } from '../doubtfulCells'
-import { raisedText } from '../raisedText'
-import { addProperty, fromSymbolFont, PLAIN_FONT } from './fonts'
-import type { Font } from './fonts'
-import { TooLarge } from './xmlArchive'
-import type { Attribute, XmlArchive } from './xmlArchive'
+import { marked } from '../doubtfulCells.ts'
+import { raisedText } from '../raisedText.ts'
+import { addProperty, fromSymbolFont, PLAIN_FONT } from './fonts.ts'
+import type { Font } from './fonts.ts'
+import { TooLarge } from './xmlArchive.ts'
+import type { Attribute, XmlArchive } from './xmlArchive.ts'
 
 /** More different texts and runs than fit into a file of the largest size. */
 const MAX_SHARED_TEXTS = 1_000_000

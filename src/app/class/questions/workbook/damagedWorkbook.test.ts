@@ -2,7 +2,7 @@
 import { unzipSync, zipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import { workbookOf } from '#scripts/test/workbook'
-import { readWorkbook } from './workbook'
+import { readWorkbook } from './workbook.ts'
 
 const HEADINGS = ['Question', 'A', 'B', 'Correct']
 const HALF = { attributes: 's="1"', xml: '<v>0.5</v>' }

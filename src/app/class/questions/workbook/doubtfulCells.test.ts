@@ -1,10 +1,10 @@
 /** Checks that a cell which may not say what the teacher means keeps its question, and only that one, out of the list. */
 import { describe, expect, it } from 'vitest'
 import { workbookOf } from '#scripts/test/workbook'
-import { checkQuestions } from '../parseQuestions'
-import { isProblem } from '../reading'
-import { withHeadings } from '../tableColumns'
-import { readWorkbook } from './workbook'
+import { checkQuestions } from '../parseQuestions.ts'
+import { isProblem } from '../reading.ts'
+import { withHeadings } from '../tableColumns.ts'
+import { readWorkbook } from './workbook.ts'
 
 const HEADINGS = ['Question', 'A', 'B', 'Correct']
 const SOUND = ['Who proposes?', 'A watcher', 'A validator', 'B']

@@ -1,5 +1,5 @@
 /** Reads the properties of a font that change what a text means. */
-import type { Attribute } from './xmlArchive'
+import type { Attribute } from './xmlArchive.ts'
 
 export interface Font {
   position: string

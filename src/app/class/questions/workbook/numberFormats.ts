@@ -1,6 +1,6 @@
 /** Writes a cell's number as the spreadsheet shows it, such as 51%, 0:10 or 2/3. */
 import { format, getFormatDateInfo, isValidFormat } from 'numfmt'
-import { marked } from '../doubtfulCells'
+import { marked } from '../doubtfulCells.ts'
 
 /** Excel's own limit on the characters in a format. */
 const MAX_FORMAT_LENGTH = 255

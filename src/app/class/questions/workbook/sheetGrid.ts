@@ -1,7 +1,7 @@
 /** Holds only the filled cells of a sheet, so that a distant cell costs no more than a near one. */
 import { MAX_OPTIONS } from '#shared/classroom/classQuestions'
 import { MAX_QUESTIONS_TEXT_LENGTH } from '#shared/classroom/questionLimits'
-import { TooLarge } from './xmlArchive'
+import { TooLarge } from './xmlArchive.ts'
 
 /** The rows and cells that a sheet's merged ranges may visit. Excel has about a million rows. */
 const MAX_MERGE_STEPS = 3_000_000

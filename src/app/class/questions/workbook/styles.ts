@@ -1,9 +1,9 @@
 /** Reads the styles to which the cells of all sheets refer. */
-import { addProperty, PLAIN_FONT } from './fonts'
-import type { Font } from './fonts'
-import { builtInFormat } from './numberFormats'
-import { TooLarge } from './xmlArchive'
-import type { XmlArchive } from './xmlArchive'
+import { addProperty, PLAIN_FONT } from './fonts.ts'
+import type { Font } from './fonts.ts'
+import { builtInFormat } from './numberFormats.ts'
+import { TooLarge } from './xmlArchive.ts'
+import type { XmlArchive } from './xmlArchive.ts'
 
 /** The most styles, fonts or number formats. Excel's own limit is 65,490 styles. */
 const MAX_STYLES = 100_000

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { workbookOf } from '#scripts/test/workbook'
-import { checkQuestions } from '../parseQuestions'
+import { checkQuestions } from '../parseQuestions.ts'
 import { MAX_QUESTIONS_TEXT_LENGTH } from '#shared/classroom/questionLimits'
-import { readWorkbook } from './workbook'
+import { readWorkbook } from './workbook.ts'
 
 const QUIZ = [
   ['Question', 'A', 'B', 'Correct'],

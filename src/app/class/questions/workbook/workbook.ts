@@ -2,14 +2,14 @@
  * Finds the questions in an Excel workbook, and returns them as the spreadsheet would copy them. Only a teacher who
  * opens one loads this folder.
  */
-import { isProblem } from '../reading'
-import { readRows, readUnknownTable } from '../spreadsheetRows'
-import { formatTable } from '../tableColumns'
-import { readSharedTexts } from './cellTexts'
-import { readStyles } from './styles'
-import { readWorksheet } from './worksheet'
-import type { SharedParts } from './worksheet'
-import { isTrue, TooLarge, XmlArchive } from './xmlArchive'
+import { isProblem } from '../reading.ts'
+import { readRows, readUnknownTable } from '../spreadsheetRows.ts'
+import { formatTable } from '../tableColumns.ts'
+import { readSharedTexts } from './cellTexts.ts'
+import { readStyles } from './styles.ts'
+import { readWorksheet } from './worksheet.ts'
+import type { SharedParts } from './worksheet.ts'
+import { isTrue, TooLarge, XmlArchive } from './xmlArchive.ts'
 
 const WORKBOOK = 'xl/workbook.xml'
 const LINKS = 'xl/_rels/workbook.xml.rels'

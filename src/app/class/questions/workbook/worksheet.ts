@@ -1,14 +1,14 @@
 /** Reads one sheet of a workbook as the texts that its cells show. */
-import { marked } from '../doubtfulCells'
-import { RichText, shownText, unescaped } from './cellTexts'
-import type { StoredText } from './cellTexts'
-import { SHORT_DATE, shownNumber } from './numberFormats'
-import { SheetGrid } from './sheetGrid'
-import type { Address } from './sheetGrid'
-import { PLAIN_STYLE } from './styles'
-import type { Style } from './styles'
-import { isTrue } from './xmlArchive'
-import type { Attribute, XmlArchive } from './xmlArchive'
+import { marked } from '../doubtfulCells.ts'
+import { RichText, shownText, unescaped } from './cellTexts.ts'
+import type { StoredText } from './cellTexts.ts'
+import { SHORT_DATE, shownNumber } from './numberFormats.ts'
+import { SheetGrid } from './sheetGrid.ts'
+import type { Address } from './sheetGrid.ts'
+import { PLAIN_STYLE } from './styles.ts'
+import type { Style } from './styles.ts'
+import { isTrue } from './xmlArchive.ts'
+import type { Attribute, XmlArchive } from './xmlArchive.ts'
 
 /** What all sheets of a workbook refer to. */
 export interface SharedParts {

@@ -3,8 +3,8 @@
   import { useApp } from '#app/session/appContext'
   import { GLOSSARY_HREF } from '#app/session/navigation/learnLinks'
   import TermLinks from '#app/ui/TermLinks.svelte'
-  import { searchTerms } from './searchTerms'
-  import { GLOSSARY_ENTRIES, GLOSSARY_SECTIONS } from './sections'
+  import { searchTerms } from './searchTerms.ts'
+  import { GLOSSARY_ENTRIES, GLOSSARY_SECTIONS } from './sections.ts'
   import TermEntry from './TermEntry.svelte'
 
   /** Shows all terms as a searchable list, or only the term `entry`. */

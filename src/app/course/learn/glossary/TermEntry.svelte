@@ -2,8 +2,8 @@
   import { RUN_NOTES, glossaryText as text } from '#app/i18n/learn/glossaryPage'
   import { glossaryHref } from '#app/session/navigation/learnLinks'
   import LessonLink from '../LessonLink.svelte'
-  import type { GlossaryEntry } from './sections'
-  import { TERM_RUNS } from './termRuns'
+  import type { GlossaryEntry } from './sections.ts'
+  import { TERM_RUNS } from './termRuns.ts'
 
   /** One term with its definition, and its run and lesson if it has them. `isAlone` shows it as the page's subject. */
   let { entry, isAlone = false }: { entry: GlossaryEntry; isAlone?: boolean } = $props()

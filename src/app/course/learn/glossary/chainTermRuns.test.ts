@@ -8,7 +8,7 @@ import { traceLongestChain } from '#sim/longestChain/traceLongestChain'
 import type { TermId } from '#app/i18n/learn/glossary'
 import { parseDoubleSpendLink, parseSelfishMiningLink } from '#app/lab/attacks/attackLinks'
 import { chainMomentAt, reorganisations } from '#app/lab/longestChain/chainStats'
-import { TERM_RUNS } from './termRuns'
+import { TERM_RUNS } from './termRuns.ts'
 
 const queryOf = (id: TermId) => TERM_RUNS[id].split('?')[1]!
 

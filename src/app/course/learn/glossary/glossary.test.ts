@@ -10,10 +10,10 @@ import { GLOSSARY } from '#app/i18n/learn/glossary'
 import { parseRoute } from '#app/session/navigation/routes'
 import { parseLabPath } from '#app/lab/labRoutes'
 import { glossaryHref } from '#app/session/navigation/learnLinks'
-import { searchTerms } from './searchTerms'
-import { GLOSSARY_ENTRIES } from './sections'
-import { TERM_INDEX } from './termIndex'
-import { TERM_RUNS } from './termRuns'
+import { searchTerms } from './searchTerms.ts'
+import { GLOSSARY_ENTRIES } from './sections.ts'
+import { TERM_INDEX } from './termIndex.ts'
+import { TERM_RUNS } from './termRuns.ts'
 
 const LESSON_TEXT = {
   ...agreementText,

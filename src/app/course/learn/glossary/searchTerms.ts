@@ -1,5 +1,5 @@
 /** Searches the glossary. */
-import { GLOSSARY_ENTRIES, type GlossaryEntry } from './sections'
+import { GLOSSARY_ENTRIES, type GlossaryEntry } from './sections.ts'
 
 /** Ignores case, punctuation, a plural's s and the American spelling that most papers use. */
 function wordsOf(text: string): string[] {

@@ -4,7 +4,7 @@ import { SYNONYMS } from '#app/i18n/learn/glossaryPage'
 import { OWN_TERMS } from '#app/i18n/learn/ownTerms'
 import { COURSE } from '#app/session/progress/outline'
 import type { AnyTermId } from '#app/i18n/learn/ownTerms'
-import { TERM_INDEX, type IndexedTerm } from './termIndex'
+import { TERM_INDEX, type IndexedTerm } from './termIndex.ts'
 
 export interface GlossaryEntry {
   id: AnyTermId

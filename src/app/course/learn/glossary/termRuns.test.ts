@@ -8,7 +8,7 @@ import { LabRunManager } from '#sim/lab/labRunManager'
 import type { TermId } from '#app/i18n/learn/glossary'
 import { FINAL_VOTE, VOTE, momentAt } from '#app/lab/moment'
 import { Trace } from '#app/lab/trace'
-import { TERM_RUNS } from './termRuns'
+import { TERM_RUNS } from './termRuns.ts'
 
 /** Every run is played this far, which is past the latest linked moment. */
 const RUN_MS = 14_000

@@ -2,7 +2,7 @@
   import { PROTOCOLS, protocolsText as text } from '#app/i18n/learn/protocols'
   import type { ProtocolId } from '#app/i18n/learn/protocols'
   import LessonLink from '../LessonLink.svelte'
-  import { PREPARATION } from './preparation'
+  import { PREPARATION } from './preparation.ts'
 
   /** Explains how to start on a protocol's paper, and links to it and to the lessons for it. */
   let { id, name = PROTOCOLS[id].name }: { id: ProtocolId; name?: string } = $props()

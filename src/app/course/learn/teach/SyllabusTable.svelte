@@ -5,7 +5,7 @@
   import { EXERCISE_PART, LESSONS, lessonEntry, minutesOf } from '#app/session/progress/outline'
   import { LEVELS, levelHref } from '#app/lab/levels/levels'
   import LessonLink from '../LessonLink.svelte'
-  import { SYLLABUS } from './syllabus'
+  import { SYLLABUS } from './syllabus.ts'
 
   /** A printable table for teachers. On a phone, each row becomes a block with labelled cells. */
   const { columns } = text

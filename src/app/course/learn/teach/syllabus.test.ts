@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { classText } from '#app/i18n/class/classroom'
 import { syllabusText } from '#app/i18n/learn/teach'
 import { EXERCISE_PART, LESSONS } from '#app/session/progress/outline'
-import { SYLLABUS } from './syllabus'
+import { SYLLABUS } from './syllabus.ts'
 
 describe('the syllabus table', () => {
   it('has a row with at least one lesson for every topic', () => {

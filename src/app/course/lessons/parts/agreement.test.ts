@@ -4,7 +4,7 @@
  */
 import { expect } from 'vitest'
 import { FERN, MOTH, OTTER } from '#app/lab/scriptedFaults'
-import { checkQuestions, expectFork, inRun, inTrial } from '../testing/checkQuestions'
+import { checkQuestions, expectFork, inRun, inTrial } from '../testing/checkQuestions.ts'
 
 const CLAIMS = {
   'double-spending': inRun(({ trace, at, topOf }) => {

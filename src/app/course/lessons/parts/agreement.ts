@@ -1,12 +1,12 @@
 /** The experiments of part 1: what consensus is for. */
 import { agreementText as text } from '#app/i18n/course/agreement'
 import { crash, FERN, MOTH, WREN } from '#app/lab/scriptedFaults'
-import { answerWhere, messageRecords, simulate } from '../experiments'
-import { flawedRule, hasForked, hasHalted, withStory, type AnswerReader } from '../flawedRuleExperiment'
-import type { Evidence, Experiment, Part } from '../lesson'
-import { doubleSpending, ownBlockScene, twoPayments, validityScene } from '../scenes/agreement'
-import { damagedVoteStory, lateReplicaStory, mixedVotesStory } from '../scenes/agreementEvidence'
-import { Round } from '../scenes/round'
+import { answerWhere, messageRecords, simulate } from '../experiments.ts'
+import { flawedRule, hasForked, hasHalted, withStory, type AnswerReader } from '../flawedRuleExperiment.ts'
+import type { Evidence, Experiment, Part } from '../lesson.ts'
+import { doubleSpending, ownBlockScene, twoPayments, validityScene } from '../scenes/agreement.ts'
+import { damagedVoteStory, lateReplicaStory, mixedVotesStory } from '../scenes/agreementEvidence.ts'
+import { Round } from '../scenes/round.ts'
 
 const raceOfPayments: Experiment = async api => {
   const { round, firstAt } = await twoPayments(api, [])

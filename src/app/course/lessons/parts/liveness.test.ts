@@ -5,7 +5,7 @@
 import { expect } from 'vitest'
 import { finalBlockAt } from '#app/lab/finalBlocks'
 import { FAULT_MS, MOTH } from '#app/lab/scriptedFaults'
-import { checkQuestions, inRun, type Scene } from '../testing/checkQuestions'
+import { checkQuestions, inRun, type Scene } from '../testing/checkQuestions.ts'
 
 const CLAIMS = {
   'leader-failure': inRun(({ trace, at, height, inFlight, proposals }) => {

@@ -13,16 +13,16 @@ import {
   messageRecords,
   progressFact,
   simulate
-} from '../experiments'
-import { flawedRule, hasHalted, type AnswerReader } from '../flawedRuleExperiment'
-import type { NamedRun } from '../experiments'
-import type { Evidence, Experiment, Part } from '../lesson'
-import { TIMEOUT_MS } from '../scenes/cast'
-import { faultThreshold, sizingStory } from '../scenes/faultThreshold'
-import { growthStory, lateLeaderStory, leaderFailure, leaderOrLottery } from '../scenes/liveness'
-import { required } from '../scenes/required'
-import { slowNetworkStory, slowOrDeadScene } from '../scenes/slowOrDead'
-import { loneCriticStory, vetoScene } from '../scenes/veto'
+} from '../experiments.ts'
+import { flawedRule, hasHalted, type AnswerReader } from '../flawedRuleExperiment.ts'
+import type { NamedRun } from '../experiments.ts'
+import type { Evidence, Experiment, Part } from '../lesson.ts'
+import { TIMEOUT_MS } from '../scenes/cast.ts'
+import { faultThreshold, sizingStory } from '../scenes/faultThreshold.ts'
+import { growthStory, lateLeaderStory, leaderFailure, leaderOrLottery } from '../scenes/liveness.ts'
+import { required } from '../scenes/required.ts'
+import { slowNetworkStory, slowOrDeadScene } from '../scenes/slowOrDead.ts'
+import { loneCriticStory, vetoScene } from '../scenes/veto.ts'
 
 /** The rules under which a leader proposes, and backups follow one slot after another. */
 const WITH_BACKUPS = { mode: 'leader' }

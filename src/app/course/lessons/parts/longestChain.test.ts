@@ -10,9 +10,9 @@ import { doubleSpendSteps, momentOf } from '#app/lab/attacks/attackSteps'
 import type { ChainLab } from '#app/lab/longestChain/chainLab.svelte.js'
 import { chainStats, partitionStats, partitionsOf, reorganisations } from '#app/lab/longestChain/chainStats'
 import { OTTER, QUARTZ, WREN } from '#app/lab/scriptedFaults'
-import { valueOf } from '../experiments'
-import { api } from '../testing/checkScene'
-import { checkQuestions, inChain, labPage, type Claim } from '../testing/checkQuestions'
+import { valueOf } from '../experiments.ts'
+import { api } from '../testing/checkScene.ts'
+import { checkQuestions, inChain, labPage, type Claim } from '../testing/checkQuestions.ts'
 
 const naturalFork = (pace: number): Claim =>
   inChain(({ trace, at }) => {

@@ -6,9 +6,9 @@ import { proportionOf, shareOf, sumOf, type Estimate } from '#app/lab/attacks/es
 import { exactSuccess, selfishShare } from '#app/lab/attacks/theory'
 import { chainHref } from '#app/lab/longestChain/chainRuns'
 import { chainStats, partitionStats, reorganisations } from '#app/lab/longestChain/chainStats'
-import { answerWhere } from '../experiments'
-import type { Evidence, Experiment, Part } from '../lesson'
-import { forksScene, mineHonestly, PACE_MS, slowerBlocksStory, staleShare } from '../scenes/longestChain'
+import { answerWhere } from '../experiments.ts'
+import type { Evidence, Experiment, Part } from '../lesson.ts'
+import { forksScene, mineHonestly, PACE_MS, slowerBlocksStory, staleShare } from '../scenes/longestChain.ts'
 import {
   confirmationsScene,
   MAJORITY,
@@ -16,10 +16,10 @@ import {
   selfishScene,
   WELL_CONNECTED,
   winningTiesStory
-} from '../scenes/miningAttacks'
-import { repeatAttack } from '../scenes/repeatAttack'
-import { required } from '../scenes/required'
-import { mineInSplit, minersStory, SPLIT, twoProtocolsScene } from '../scenes/twoProtocols'
+} from '../scenes/miningAttacks.ts'
+import { repeatAttack } from '../scenes/repeatAttack.ts'
+import { required } from '../scenes/required.ts'
+import { mineInSplit, minersStory, SPLIT, twoProtocolsScene } from '../scenes/twoProtocols.ts'
 
 const naturalForks: Experiment = async api => {
   const { stale, mined, reorganisations: switches } = chainStats(await mineHonestly(api, PACE_MS.fast))

@@ -5,7 +5,15 @@
 import { expect } from 'vitest'
 import { powerShares } from '#app/lab/longestChain/chainStats'
 import { FERN, MOTH, OTTER, QUARTZ, firstNodes } from '#app/lab/scriptedFaults'
-import { checkQuestions, expectHalt, inChain, inRun, inTrial, type Claim, type Scene } from '../testing/checkQuestions'
+import {
+  checkQuestions,
+  expectHalt,
+  inChain,
+  inRun,
+  inTrial,
+  type Claim,
+  type Scene
+} from '../testing/checkQuestions.ts'
 
 /** Asserts that the node has just won a block, and nearly all of at least ten before it. */
 function expectStreak({ final, at }: Scene, node: number): void {

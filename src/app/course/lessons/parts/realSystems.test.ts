@@ -8,8 +8,8 @@ import { parseRoute } from '#app/session/navigation/routes'
 import exampleProof from '../../../room/proofs/exampleProof.json?raw'
 import { flipByte } from '#app/room/proofs/proofSteps'
 import { FAULT_MS, FERN, MOTH, OTTER } from '#app/lab/scriptedFaults'
-import { valueOf } from '../experiments'
-import { checkQuestions, inRun } from '../testing/checkQuestions'
+import { valueOf } from '../experiments.ts'
+import { checkQuestions, inRun } from '../testing/checkQuestions.ts'
 
 async function checkExampleProof(href: string, file: string) {
   expect(parseRoute(href)).toMatchObject({ screen: 'proof', subject: 'example' })

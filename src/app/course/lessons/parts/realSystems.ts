@@ -3,10 +3,10 @@ import { realSystemsText as text } from '#app/i18n/course/realSystems'
 import { facts, runNames } from '#app/i18n/course/results'
 import { finalBlocks } from '#app/lab/finalBlocks'
 import { FAULT_MS, FERN, MOTH, WREN, crash, firstNodes, partition, slow } from '#app/lab/scriptedFaults'
-import { answerWhere, finalSinceFault, forkTime, hasProgress, simulate } from '../experiments'
-import { flawedRule, hasForked, sidesFinalising, type AnswerReader } from '../flawedRuleExperiment'
-import type { NamedRun } from '../experiments'
-import type { Evidence, Experiment, Part } from '../lesson'
+import { answerWhere, finalSinceFault, forkTime, hasProgress, simulate } from '../experiments.ts'
+import { flawedRule, hasForked, sidesFinalising, type AnswerReader } from '../flawedRuleExperiment.ts'
+import type { NamedRun } from '../experiments.ts'
+import type { Evidence, Experiment, Part } from '../lesson.ts'
 import {
   catchingUpStory,
   forcedRecoveryScene,
@@ -14,7 +14,7 @@ import {
   lightClientsScene,
   messageDelaysScene,
   tentativeStory
-} from '../scenes/realSystems'
+} from '../scenes/realSystems.ts'
 
 const proofSize: Experiment = async api => {
   const check = await api.checkMerkleProof({ balance: 25, claimedBalance: 25 })

@@ -5,7 +5,7 @@
 import { expect } from 'vitest'
 import { forkOf, haltOf } from '#app/lab/runStats'
 import { FAULT_MS, FERN, MOTH, OTTER, QUARTZ, firstNodes } from '#app/lab/scriptedFaults'
-import { checkQuestions, expectFork, inRun, inTrial, type Claim, type Scene } from '../testing/checkQuestions'
+import { checkQuestions, expectFork, inRun, inTrial, type Claim, type Scene } from '../testing/checkQuestions.ts'
 
 /** Asserts that exactly these nodes hold each other's votes, are one short, and expect no more. */
 function expectOneVoteShort({ trace, states, nodesWhere, inFlight }: Scene, nodes: number[]): void {

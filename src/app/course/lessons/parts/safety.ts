@@ -4,7 +4,7 @@ import { safetyText as text } from '#app/i18n/course/safety'
 import { finalBlocks } from '#app/lab/finalBlocks'
 import { outageAt } from '#app/lab/moment'
 import { FAULT_MS, FERN, MOTH, OTTER, QUARTZ, WREN, crash, equivocate, partition } from '#app/lab/scriptedFaults'
-import { answerWhere, finalSinceFault, forkTime, hasProgress, progressFact, simulate } from '../experiments'
+import { answerWhere, finalSinceFault, forkTime, hasProgress, progressFact, simulate } from '../experiments.ts'
 import {
   flawedRule,
   hasForked,
@@ -13,10 +13,10 @@ import {
   soundRule,
   withStory,
   type AnswerReader
-} from '../flawedRuleExperiment'
-import type { NamedRun } from '../experiments'
-import type { Evidence, Experiment, Part } from '../lesson'
-import { nameOf } from '../scenes/cast'
+} from '../flawedRuleExperiment.ts'
+import type { NamedRun } from '../experiments.ts'
+import type { Evidence, Experiment, Part } from '../lesson.ts'
+import { nameOf } from '../scenes/cast.ts'
 import {
   accountabilityScene,
   attack,
@@ -24,9 +24,9 @@ import {
   partitionScene,
   quorumOverlapScene,
   quorumSizeScene
-} from '../scenes/safety'
-import { crashedStory, silenceStory, twoThirdsStory } from '../scenes/safetyEvidence'
-import { storedVotesStory, twoPhasesScene } from '../scenes/twoPhases'
+} from '../scenes/safety.ts'
+import { crashedStory, silenceStory, twoThirdsStory } from '../scenes/safetyEvidence.ts'
+import { storedVotesStory, twoPhasesScene } from '../scenes/twoPhases.ts'
 
 const twoPartitions: Experiment = async api => {
   const first = await simulate(api, runNames.split(2, 3), { acts: [partition([MOTH, FERN])] })

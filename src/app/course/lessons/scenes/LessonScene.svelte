@@ -3,7 +3,7 @@
   import type { SimApi } from '#shared/api'
   import { courseText, sceneText as text } from '#app/i18n/course/screen'
   import SegmentedControl from '#app/ui/SegmentedControl.svelte'
-  import type { SceneState } from '../lessonState.svelte'
+  import type { SceneState } from '../lessonState.svelte.ts'
   import ScenePicture from './ScenePicture.svelte'
   import StoryPlayer from './StoryPlayer.svelte'
 

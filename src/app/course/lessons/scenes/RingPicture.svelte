@@ -5,8 +5,8 @@
   import Drawing from '#app/ui/drawing/Drawing.svelte'
   import { WIDTH } from '#app/ui/drawing/marks'
   import { drawing } from '#app/lab/diagram/canvas'
-  import { CENTRE, layoutOf, paintScene, placeOf } from './paintScene'
-  import type { Flight, Frame } from './story'
+  import { CENTRE, layoutOf, paintScene, placeOf } from './paintScene.ts'
+  import type { Flight, Frame } from './story.ts'
 
   /** One moment of a story: the creatures with what they know, and the messages between them. */
   let { frame, flights, time }: { frame: Frame; flights: readonly Flight[]; time: number } = $props()

@@ -2,9 +2,9 @@
   import { sceneText as text } from '#app/i18n/course/screen'
   import Drawing from '#app/ui/drawing/Drawing.svelte'
   import { HEIGHT, WIDTH, wordsOf } from '#app/ui/drawing/marks'
-  import { heightOf } from './paintScene'
+  import { heightOf } from './paintScene.ts'
   import RingPicture from './RingPicture.svelte'
-  import type { Flight, Move, Picture } from './story'
+  import type { Flight, Move, Picture } from './story.ts'
 
   interface Props {
     picture: Picture

@@ -3,9 +3,9 @@
   import { Tween, prefersReducedMotion } from 'svelte/motion'
   import { sceneText as text } from '#app/i18n/course/screen'
   import { nonBreaking } from '#app/i18n/nonBreaking'
-  import { heightOf } from './paintScene'
+  import { heightOf } from './paintScene.ts'
   import ScenePicture from './ScenePicture.svelte'
-  import { timeAt, type Position, type Scene, type Story } from './story'
+  import { timeAt, type Position, type Scene, type Story } from './story.ts'
 
   interface Props {
     story: Story

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { expect } from 'vitest'
 import { FERN, MOTH, OTTER, WREN } from '#app/lab/scriptedFaults'
-import { checkEvidence, checkScene } from '../testing/checkScene'
+import { checkEvidence, checkScene } from '../testing/checkScene.ts'
 
 const finalAt = (run, height, node) => run.trace.heights.get(height).final.get(node).block
 const payment = (run, payee) => run.blockBy({ Bob: OTTER, Carol: WREN }[payee], 1)

@@ -6,11 +6,11 @@ import { agreementScenes } from '#app/i18n/course/scenes/agreement'
 import { fractionOf } from '#app/ui/drawing/marks'
 import { finalBlocks } from '#app/lab/finalBlocks'
 import { FERN, MOTH, OTTER, QUARTZ, slow, WREN } from '#app/lab/scriptedFaults'
-import { momentHref, simulate } from '../experiments'
-import { trialRun } from '../flawedRuleExperiment'
-import { colourOf, situation } from './cast'
-import { repairing } from './comparison'
-import { ballot, smallBallot } from './drawings/ballot'
+import { momentHref, simulate } from '../experiments.ts'
+import { trialRun } from '../flawedRuleExperiment.ts'
+import { colourOf, situation } from './cast.ts'
+import { repairing } from './comparison.ts'
+import { ballot, smallBallot } from './drawings/ballot.ts'
 import {
   agreement,
   alicePaysTwice,
@@ -21,13 +21,13 @@ import {
   PAYEES,
   RECEIVER,
   twoOwners
-} from './drawings/ledgers'
-import type { Owner, Payee } from './drawings/ledgers'
-import { rewardVote, smallRewardVote } from './drawings/rewards'
-import { required } from './required'
-import { Round } from './round'
-import { defineScene, drawnStep } from './story'
-import type { StoryStep } from './story'
+} from './drawings/ledgers.ts'
+import type { Owner, Payee } from './drawings/ledgers.ts'
+import { rewardVote, smallRewardVote } from './drawings/rewards.ts'
+import { required } from './required.ts'
+import { Round } from './round.ts'
+import { defineScene, drawnStep } from './story.ts'
+import type { StoryStep } from './story.ts'
 
 const text = agreementScenes['double-spending']
 const { names } = pictureText.ledgers

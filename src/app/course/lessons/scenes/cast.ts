@@ -3,7 +3,7 @@ import { sceneText } from '#app/i18n/course/screen'
 import { simulatedAvatarAt } from '#app/session/avatars/avatars'
 import type { Member } from '#app/ui/drawing/figures'
 import { firstNodes } from '#app/lab/scriptedFaults'
-import type { Chip, Creature, Frame } from './story'
+import type { Chip, Creature, Frame } from './story.ts'
 
 /** How long the nodes of a simulation wait for the best-ranked block. */
 export const TIMEOUT_MS = 1200

@@ -2,8 +2,8 @@
 import { sceneText as text } from '#app/i18n/course/screen'
 import { box, COLOUR, group, HEIGHT, label, MIDDLE, moved, placeInGrid, WIDTH } from '#app/ui/drawing/marks'
 import type { Marks, Size } from '#app/ui/drawing/marks'
-import { drawnStep } from './story'
-import type { Scene, Story } from './story'
+import { drawnStep } from './story.ts'
+import type { Scene, Story } from './story.ts'
 
 /** The option that `comparing` and `repairing` put first in a scene's control. */
 export const COMPARE = 'compare'

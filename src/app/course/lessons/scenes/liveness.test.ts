@@ -2,8 +2,8 @@
 import { expect } from 'vitest'
 import { crash, FAULT_MS, FERN, firstNodes, MOTH } from '#app/lab/scriptedFaults'
 import { finalBlocks } from '#app/lab/finalBlocks'
-import { messageRecords, simulate } from '../experiments'
-import { api, checkEvidence, checkScene, votingRun } from '../testing/checkScene'
+import { messageRecords, simulate } from '../experiments.ts'
+import { api, checkEvidence, checkScene, votingRun } from '../testing/checkScene.ts'
 
 const TIMEOUT_MS = 1200
 const inSeconds = ms => (ms / 1000).toFixed(1)

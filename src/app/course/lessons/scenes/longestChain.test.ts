@@ -2,11 +2,11 @@
 import { expect, it } from 'vitest'
 import { withBftRules, parseChainLink } from '#shared/lab/longestChainLink'
 import { parseRoute } from '#app/session/navigation/routes'
-import { momentHref } from '../experiments'
-import { api, checkEvidence, checkScene, votingRun } from '../testing/checkScene'
-import { chainRun, factsOf, powerOf } from '../testing/miningRuns'
-import { mineOnFork } from './drawings/branches'
-import { mineHonestly } from './longestChain'
+import { momentHref } from '../experiments.ts'
+import { api, checkEvidence, checkScene, votingRun } from '../testing/checkScene.ts'
+import { chainRun, factsOf, powerOf } from '../testing/miningRuns.ts'
+import { mineOnFork } from './drawings/branches.ts'
+import { mineHonestly } from './longestChain.ts'
 
 /** Returns the first two blocks of one height, and the next block. */
 function lettered({ blocks }, letter) {

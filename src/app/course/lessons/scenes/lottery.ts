@@ -1,10 +1,10 @@
 /** What the scenes of part 4 share: who has which ticket, and who wins how many blocks. */
 import { proposersScenes } from '#app/i18n/course/scenes/proposers'
 import { finalBlocks } from '#app/lab/finalBlocks'
-import { winsByNode, winsOf } from './drawings/shares'
-import type { Contest } from './drawings/shares'
-import type { Round } from './round'
-import { drawnStep } from './story'
+import { winsByNode, winsOf } from './drawings/shares.ts'
+import type { Contest } from './drawings/shares.ts'
+import type { Round } from './round.ts'
+import { drawnStep } from './story.ts'
 
 /** The blocks that are usually counted. Fewer would show mostly luck, and more would not fit in a cheat's stack. */
 const COUNTED_BLOCKS = 40

@@ -8,8 +8,8 @@ import { chainMomentAt } from '#app/lab/longestChain/chainStats'
 import { treeRows } from '#app/lab/longestChain/treeLayout'
 import { partitionAt } from '#app/lab/moment'
 import { firstNodes } from '#app/lab/scriptedFaults'
-import { required } from './required'
-import type { BlockLook, ChainLink, Chip, Frame, StoryStep } from './story'
+import { required } from './required.ts'
+import type { BlockLook, ChainLink, Chip, Frame, StoryStep } from './story.ts'
 
 export interface MiningOptions {
   /** The first and the last height that are drawn. */

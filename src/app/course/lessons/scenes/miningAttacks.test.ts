@@ -2,8 +2,8 @@
 import { expect } from 'vitest'
 import { parseDoubleSpendLink, parseSelfishMiningLink } from '#app/lab/attacks/attackLinks'
 import { selfishShare } from '#app/lab/attacks/theory'
-import { checkEvidence, checkScene } from '../testing/checkScene'
-import { attackRun, by, expectShare, measured, powerOf } from '../testing/miningRuns'
+import { checkEvidence, checkScene } from '../testing/checkScene.ts'
+import { attackRun, by, expectShare, measured, powerOf } from '../testing/miningRuns.ts'
 
 const secretOf = run => run.mined.filter(({ publishedAt }) => (publishedAt ?? Infinity) > run.at)
 const lengthsOf = run => [by(run.mined, 0).length, by(run.mined, 1, 2).length]

@@ -5,7 +5,7 @@ import type { Point } from '#app/lab/diagram/layout'
 import type { Palette } from '#app/lab/diagram/palette'
 import { bead, cross, FULL_TURN, interpolate, line, zigzag } from '#app/lab/diagram/shapes'
 import { BLOCK } from '#app/lab/moment'
-import type { BlockLook, Flight, Frame, Picture } from './story'
+import type { BlockLook, Flight, Frame, Picture } from './story.ts'
 
 /** The height of a picture that holds only the ring. */
 const RING_HEIGHT = 330

@@ -5,10 +5,10 @@ import { proposersScenes } from '#app/i18n/course/scenes/proposers'
 import type { Marks } from '#app/ui/drawing/marks'
 import { finalBlocks } from '#app/lab/finalBlocks'
 import { firstNodes, WREN } from '#app/lab/scriptedFaults'
-import { trialRun } from '../flawedRuleExperiment'
-import type { TrialRun } from '../flawedRuleExperiment'
-import { colourOf, TIMEOUT_MS } from './cast'
-import { repairing } from './comparison'
+import { trialRun } from '../flawedRuleExperiment.ts'
+import type { TrialRun } from '../flawedRuleExperiment.ts'
+import { colourOf, TIMEOUT_MS } from './cast.ts'
+import { repairing } from './comparison.ts'
 import {
   beforeChallenge,
   challenge,
@@ -16,15 +16,15 @@ import {
   forgedFingerprint,
   registeredFingerprints,
   timedChallenge
-} from './drawings/plots'
-import type { Answers } from './drawings/plots'
-import { winsInPanel } from './drawings/shares'
+} from './drawings/plots.ts'
+import type { Answers } from './drawings/plots.ts'
+import { winsInPanel } from './drawings/shares.ts'
 import { GREY } from '#app/ui/drawing/things'
-import { countWins } from './lottery'
-import { required } from './required'
-import { Round } from './round'
-import { defineScene, drawnStep } from './story'
-import type { Story, StoryStep } from './story'
+import { countWins } from './lottery.ts'
+import { required } from './required.ts'
+import { Round } from './round.ts'
+import { defineScene, drawnStep } from './story.ts'
+import type { Story, StoryStep } from './story.ts'
 
 const text = proposersScenes['proof-of-space']
 

@@ -1,11 +1,11 @@
 /** @module-tag slow */
 import { expect, it } from 'vitest'
 import { FERN, firstNodes, MOTH, OTTER, WREN } from '#app/lab/scriptedFaults'
-import { simulate } from '../experiments'
-import { trialRun } from '../flawedRuleExperiment'
-import { loadLesson } from '../loadLesson'
-import { api, checkEvidence, checkScene, votingRun } from '../testing/checkScene'
-import { COMPARED_BLOCKS, SLOWNESS, runWithSlowOtter } from './fairness'
+import { simulate } from '../experiments.ts'
+import { trialRun } from '../flawedRuleExperiment.ts'
+import { loadLesson } from '../loadLesson.ts'
+import { api, checkEvidence, checkScene, votingRun } from '../testing/checkScene.ts'
+import { COMPARED_BLOCKS, SLOWNESS, runWithSlowOtter } from './fairness.ts'
 
 const blocksAt = (run, height) => run.trace.blocks.filter(block => block.height === height)
 const blockOf = (run, name, height = 1) => run.blockBy(run.nodes(name)[0], height)

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { COLOUR, flatten, wordsOf } from '#app/ui/drawing/marks'
 import { RIVAL_COLOURS } from '#app/ui/drawing/figures'
 import { firstNodes } from '#app/lab/scriptedFaults'
-import { slideQuorum } from './drawings/quorumSlider'
+import { slideQuorum } from './drawings/quorumSlider.ts'
 
 /** Each honest node votes for A or for B, and each liar for both blocks or for none. */
 function bruteForce(nodes, liars, quorum) {

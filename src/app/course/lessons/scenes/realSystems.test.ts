@@ -1,8 +1,8 @@
 /** @module-tag slow */
 import { expect } from 'vitest'
 import { FERN, MOTH, OTTER, WREN } from '#app/lab/scriptedFaults'
-import { messageRecords, simulate } from '../experiments'
-import { api, checkEvidence, checkScene } from '../testing/checkScene'
+import { messageRecords, simulate } from '../experiments.ts'
+import { api, checkEvidence, checkScene } from '../testing/checkScene.ts'
 
 const number = text => Number(text.replace(',', ''))
 

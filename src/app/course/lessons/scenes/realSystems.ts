@@ -3,19 +3,26 @@ import type { MerkleCheck, SimApi } from '#shared/api'
 import { realSystemsScenes } from '#app/i18n/course/scenes/realSystems'
 import { finalBlocks, inOrder } from '#app/lab/finalBlocks'
 import { FAULT_MS, firstNodes, MOTH, OTTER, slow } from '#app/lab/scriptedFaults'
-import { momentHref, simulate } from '../experiments'
-import type { NamedRun } from '../experiments'
-import { trialRun } from '../flawedRuleExperiment'
-import { repairing } from './comparison'
-import { finalChains, recovery, smallRecovery } from './drawings/checkpoint'
-import { HOPS, oneMessage, protocolSteps, twoNetworks } from './drawings/delays'
-import { aliceCorner, bareClaim, DRAWN_LEVELS, forgeBalances, ledgerAndPhone, wholePath } from './drawings/merkleTree'
+import { momentHref, simulate } from '../experiments.ts'
+import type { NamedRun } from '../experiments.ts'
+import { trialRun } from '../flawedRuleExperiment.ts'
+import { repairing } from './comparison.ts'
+import { finalChains, recovery, smallRecovery } from './drawings/checkpoint.ts'
+import { HOPS, oneMessage, protocolSteps, twoNetworks } from './drawings/delays.ts'
+import {
+  aliceCorner,
+  bareClaim,
+  DRAWN_LEVELS,
+  forgeBalances,
+  ledgerAndPhone,
+  wholePath
+} from './drawings/merkleTree.ts'
 import { GREY } from '#app/ui/drawing/things'
-import { settingsFor } from './required'
-import { rivals } from './rivals'
-import { FAULTY_HEIGHT, Round } from './round'
-import { defineScene, drawnStep } from './story'
-import type { ChainLink, Story, StoryStep } from './story'
+import { settingsFor } from './required.ts'
+import { rivals } from './rivals.ts'
+import { FAULTY_HEIGHT, Round } from './round.ts'
+import { defineScene, drawnStep } from './story.ts'
+import type { ChainLink, Story, StoryStep } from './story.ts'
 
 /** Alice's true balance, and what a lying server claims. */
 const BALANCE = { actual: 25, forged: 2500 }

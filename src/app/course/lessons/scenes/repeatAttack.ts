@@ -2,7 +2,7 @@
 import type { SimApi } from '#shared/api'
 import { ATTACK_LIMITS } from '#shared/lab/longestChainAttacks'
 import type { Attack, Tally } from '#shared/lab/longestChainAttacks'
-import { valueOf } from '../experiments'
+import { valueOf } from '../experiments.ts'
 
 /** The seed that the attack screens start with. */
 export const SEED = 1

@@ -1,8 +1,8 @@
 /** Finds the round in which the two sides of a run's partition first vote for different blocks. */
 import { byzantineAt } from '#app/lab/voters'
-import type { NamedRun } from '../experiments'
-import { required } from './required'
-import { Round } from './round'
+import type { NamedRun } from '../experiments.ts'
+import { required } from './required.ts'
+import { Round } from './round.ts'
 
 /** The honest nodes on one side, the block for which they vote, and when the first of them does. */
 export interface Side {

@@ -8,10 +8,10 @@ import { isActiveAt, outageAt, partitionAt } from '#app/lab/moment'
 import { firstNodes } from '#app/lab/scriptedFaults'
 import type { HeightTimeline, Trace } from '#app/lab/trace'
 import { byzantineAt } from '#app/lab/voters'
-import { messageRecords } from '../experiments'
-import { CRASHED } from './cast'
-import { required } from './required'
-import type { BlockLook, Chip, Frame, StoryStep } from './story'
+import { messageRecords } from '../experiments.ts'
+import { CRASHED } from './cast.ts'
+import { required } from './required.ts'
+import type { BlockLook, Chip, Frame, StoryStep } from './story.ts'
 
 type Message = ReturnType<typeof messageRecords>[number]
 

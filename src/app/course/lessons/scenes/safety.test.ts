@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { expect } from 'vitest'
 import { QUARTZ } from '#app/lab/scriptedFaults'
-import { checkEvidence, checkScene, votingRun } from '../testing/checkScene'
+import { checkEvidence, checkScene, votingRun } from '../testing/checkScene.ts'
 
 const sidesOf = ({ script: { acts, nodes } }) =>
   [true, false].map(isLeft => [...Array(nodes).keys()].filter(node => acts[0].left.includes(node) === isLeft))

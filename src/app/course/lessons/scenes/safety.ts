@@ -6,13 +6,13 @@ import { safetyScenes } from '#app/i18n/course/scenes/safety'
 import { fractionOf } from '#app/ui/drawing/marks'
 import { inOrder } from '#app/lab/finalBlocks'
 import { equivocate, FERN, firstNodes, MOTH, OTTER, partition, QUARTZ, WREN } from '#app/lab/scriptedFaults'
-import { forkTime, momentHref, simulate } from '../experiments'
-import type { NamedRun } from '../experiments'
-import { trialRun } from '../flawedRuleExperiment'
-import { situation } from './cast'
-import { comparing, panels, repairing } from './comparison'
-import { pickQuorums, quorumOutlines, smallQuorums, splitAroundLiars } from './drawings/quorums'
-import type { Voters } from './drawings/quorums'
+import { forkTime, momentHref, simulate } from '../experiments.ts'
+import type { NamedRun } from '../experiments.ts'
+import { trialRun } from '../flawedRuleExperiment.ts'
+import { situation } from './cast.ts'
+import { comparing, panels, repairing } from './comparison.ts'
+import { pickQuorums, quorumOutlines, smallQuorums, splitAroundLiars } from './drawings/quorums.ts'
+import type { Voters } from './drawings/quorums.ts'
 import {
   forkInRing,
   moveAcross,
@@ -21,14 +21,14 @@ import {
   smallSides,
   smallSplit,
   whyNoFork
-} from './drawings/sides'
-import { evidenceOf, signing } from './drawings/signatures'
-import { required, settingsFor } from './required'
-import { rivals } from './rivals'
-import type { Side } from './rivals'
-import { FAULTY_HEIGHT, Round, withMarks } from './round'
-import { defineScene, drawnStep } from './story'
-import type { Story, StoryStep } from './story'
+} from './drawings/sides.ts'
+import { evidenceOf, signing } from './drawings/signatures.ts'
+import { required, settingsFor } from './required.ts'
+import { rivals } from './rivals.ts'
+import type { Side } from './rivals.ts'
+import { FAULTY_HEIGHT, Round, withMarks } from './round.ts'
+import { defineScene, drawnStep } from './story.ts'
+import type { Story, StoryStep } from './story.ts'
 
 const splitOptions = safetyScenes.partition.control.options
 const twoSplits = panels('columns', [

@@ -2,14 +2,14 @@
 import { pictureText } from '#app/i18n/course/pictures/safety'
 import { safetyScenes } from '#app/i18n/course/scenes/safety'
 import { MOTH } from '#app/lab/scriptedFaults'
-import { momentHref } from '../experiments'
-import type { NamedRun } from '../experiments'
-import { panels } from './comparison'
-import { reconnectedInRing, ruleBelowRing } from './drawings/sides'
-import { evidenceOf, silence, smallSilence } from './drawings/signatures'
-import { FAULTY_HEIGHT, Round, withMarks } from './round'
-import { drawnStep } from './story'
-import type { Story } from './story'
+import { momentHref } from '../experiments.ts'
+import type { NamedRun } from '../experiments.ts'
+import { panels } from './comparison.ts'
+import { reconnectedInRing, ruleBelowRing } from './drawings/sides.ts'
+import { evidenceOf, silence, smallSilence } from './drawings/signatures.ts'
+import { FAULTY_HEIGHT, Round, withMarks } from './round.ts'
+import { drawnStep } from './story.ts'
+import type { Story } from './story.ts'
 
 /** A time at which all votes for block 3 that can arrive have arrived. */
 const VOTES_ARRIVED_MS = 6400

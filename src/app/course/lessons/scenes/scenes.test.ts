@@ -5,12 +5,12 @@ import { TIMING } from '#sim/lab/labRun'
 import { sceneText } from '#app/i18n/course/screen'
 import { HEIGHT, WIDTH, wordsOf } from '#app/ui/drawing/marks'
 import { firstNodes, partition } from '#app/lab/scriptedFaults'
-import { hasProgress, simulate } from '../experiments'
-import { SceneState } from '../lessonState.svelte'
-import { loadLesson } from '../loadLesson'
+import { hasProgress, simulate } from '../experiments.ts'
+import { SceneState } from '../lessonState.svelte.ts'
+import { loadLesson } from '../loadLesson.ts'
 import { LESSONS } from '#app/session/progress/outline'
-import { TIMEOUT_MS } from './cast'
-import { api } from '../testing/checkScene'
+import { TIMEOUT_MS } from './cast.ts'
+import { api } from '../testing/checkScene.ts'
 
 const sceneOf = async slug => (await loadLesson(slug)).scene
 /** Returns the position after tapping the moves with these indices. */

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { expect } from 'vitest'
-import { checkEvidence, checkScene } from '../testing/checkScene'
-import { by, chainRun, expectShare, powerOf } from '../testing/miningRuns'
+import { checkEvidence, checkScene } from '../testing/checkScene.ts'
+import { by, chainRun, expectShare, powerOf } from '../testing/miningRuns.ts'
 
 const keysOf = run => [...run.names.keys()].slice(4)
 const isByPower = run => powerOf(run, keysOf(run)) === powerOf(run, [0])

@@ -9,11 +9,11 @@ import { systemClock } from '#platform/systemClock'
 import { SimService } from '#sim/service/simService'
 import { parseRoute } from '#app/session/navigation/routes'
 import { parseLabPath } from '#app/lab/labRoutes'
-import { messageRecords, simulate } from '../experiments'
-import { trialRun } from '../flawedRuleExperiment'
-import { loadLesson } from '../loadLesson'
+import { messageRecords, simulate } from '../experiments.ts'
+import { trialRun } from '../flawedRuleExperiment.ts'
+import { loadLesson } from '../loadLesson.ts'
 import { wordsOf } from '#app/ui/drawing/marks'
-import { COMPARE } from '../scenes/comparison'
+import { COMPARE } from '../scenes/comparison.ts'
 
 export const api = new SimService(
   async () => ({ fastVerify: null, trustOwn: true, cache: new VerificationCache() }),

@@ -4,8 +4,8 @@ import { confirmations } from '#shared/lab/longestChain'
 import { parseChainLink } from '#shared/lab/longestChainLink'
 import { parseRoute } from '#app/session/navigation/routes'
 import { powerShares } from '#app/lab/longestChain/chainStats'
-import { repeatAttack } from '../scenes/repeatAttack'
-import { api } from './checkScene'
+import { repeatAttack } from '../scenes/repeatAttack.ts'
+import { api } from './checkScene.ts'
 
 /** Returns ways to ask about a trace at the end of a step. */
 export const factsOf =

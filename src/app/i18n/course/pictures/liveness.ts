@@ -1,6 +1,6 @@
 /** The words inside the drawings of part 3, and the sentences of its activities. */
 import { seconds } from '#app/i18n/format'
-import { plural } from '../../en'
+import { plural } from '../../en.ts'
 
 const time = (ms: number) => seconds(ms, 1)
 

@@ -1,5 +1,5 @@
 /** The words inside the drawings of part 5, and the sentences of its activities. */
-import { plural } from '../../en'
+import { plural } from '../../en.ts'
 
 const count = (value: number | string) => value.toLocaleString('en-GB')
 const share = (rate: number) => `${Math.round(100 * rate)}\u00A0%`

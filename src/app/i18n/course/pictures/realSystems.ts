@@ -1,5 +1,5 @@
 /** The words inside the drawings of part 6, and the sentences of its activities. */
-import { plural } from '../../en'
+import { plural } from '../../en.ts'
 
 const count = (value: number | string) => value.toLocaleString('en-GB')
 

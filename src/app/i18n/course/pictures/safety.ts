@@ -1,6 +1,6 @@
 /** The words inside the drawings of part 2, and the sentences of its activities. */
 import { seconds } from '#app/i18n/format'
-import { listed } from '../../en'
+import { listed } from '../../en.ts'
 
 export const pictureText = {
   sides: {

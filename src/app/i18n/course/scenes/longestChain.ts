@@ -1,6 +1,6 @@
 /** The sentences of the scenes that use the longest-chain model. */
 import type { Tally } from '#shared/lab/longestChainAttacks'
-import { plural } from '../../en'
+import { plural } from '../../en.ts'
 
 const share = (rate: number) => `${Math.round(100 * rate)}\u00A0%`
 const count = (value: number) => value.toLocaleString('en-GB')

@@ -1,6 +1,6 @@
 /** The sentences of the scenes of part 2. */
 import { seconds } from '#app/i18n/format'
-import { plural } from '../../en'
+import { plural } from '../../en.ts'
 
 export const safetyScenes = {
   partition: {

@@ -1,9 +1,9 @@
 /** What a level's check receives and returns, and the facts that several checks read from a run. */
 import type { LabScript } from '#shared/lab/lab'
-import { finalBlocks } from '../../finalBlocks'
-import { outageAt, partitionAt } from '../../moment'
-import { firstNodes } from '../../scriptedFaults'
-import type { Trace } from '../../trace'
+import { finalBlocks } from '../../finalBlocks.ts'
+import { outageAt, partitionAt } from '../../moment.ts'
+import { firstNodes } from '../../scriptedFaults.ts'
+import type { Trace } from '../../trace.ts'
 
 /** A node or a time that the user has submitted. */
 export interface Answer {

@@ -1,9 +1,9 @@
 /** The checks of the second chapter, in which the user attacks the network. */
 import { verdictText } from '#app/i18n/lab/levelVerdicts'
-import { VOTE } from '../../moment'
-import { finalBlockAt, inOrder } from '../../finalBlocks'
-import { byzantineNodes, groupsAt, longestGap, messageIndices, nameOf, namesOf, solved, unsolved } from './attempt'
-import type { Attempt, LevelCheck } from './attempt'
+import { VOTE } from '../../moment.ts'
+import { finalBlockAt, inOrder } from '../../finalBlocks.ts'
+import { byzantineNodes, groupsAt, longestGap, messageIndices, nameOf, namesOf, solved, unsolved } from './attempt.ts'
+import type { Attempt, LevelCheck } from './attempt.ts'
 
 const { break: text } = verdictText
 

@@ -1,12 +1,12 @@
 /** The checks of the last chapter, in which the user chooses the rules or finds their limits. */
 import { verdictText } from '#app/i18n/lab/levelVerdicts'
 import { familyText, rulesName } from '#app/ui/familyText'
-import { outcomeOf } from '../../runDifference'
-import type { Trace } from '../../trace'
-import { finalBlocks, inOrder } from '../../finalBlocks'
-import { firstNodes } from '../../scriptedFaults'
-import { byzantineNodes, nameOf, solved, unsolved } from './attempt'
-import type { LevelCheck } from './attempt'
+import { outcomeOf } from '../../runDifference.ts'
+import type { Trace } from '../../trace.ts'
+import { finalBlocks, inOrder } from '../../finalBlocks.ts'
+import { firstNodes } from '../../scriptedFaults.ts'
+import { byzantineNodes, nameOf, solved, unsolved } from './attempt.ts'
+import type { LevelCheck } from './attempt.ts'
 
 const { design: text } = verdictText
 

@@ -1,9 +1,9 @@
 /** The checks of the first chapter, in which the user watches how one block becomes final. */
 import { verdictText } from '#app/i18n/lab/levelVerdicts'
-import { ARRIVED, FINAL_VOTE, VOTE, findMessageIndex, momentAt, outageAt } from '../../moment'
-import { finalBlockAt, inOrder } from '../../finalBlocks'
-import { messageIndices, nameOf, solved, unsolved } from './attempt'
-import type { Attempt, LevelCheck } from './attempt'
+import { ARRIVED, FINAL_VOTE, VOTE, findMessageIndex, momentAt, outageAt } from '../../moment.ts'
+import { finalBlockAt, inOrder } from '../../finalBlocks.ts'
+import { messageIndices, nameOf, solved, unsolved } from './attempt.ts'
+import type { Attempt, LevelCheck } from './attempt.ts'
 
 const { observe: text } = verdictText
 

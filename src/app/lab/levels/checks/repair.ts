@@ -1,12 +1,12 @@
 /** The checks of the third chapter, in which the user finds a fault or repairs the network. */
 import type { LabScript } from '#shared/lab/lab'
 import { verdictText } from '#app/i18n/lab/levelVerdicts'
-import { BLOCK, findMessageIndex, outageAt } from '../../moment'
-import type { Trace } from '../../trace'
-import { finalBlockAt, finalBlocks, inOrder } from '../../finalBlocks'
-import { firstNodes } from '../../scriptedFaults'
-import { groupsAt, messageIndices, nameOf, namesOf, solved, unsolved } from './attempt'
-import type { LevelCheck } from './attempt'
+import { BLOCK, findMessageIndex, outageAt } from '../../moment.ts'
+import type { Trace } from '../../trace.ts'
+import { finalBlockAt, finalBlocks, inOrder } from '../../finalBlocks.ts'
+import { firstNodes } from '../../scriptedFaults.ts'
+import { groupsAt, messageIndices, nameOf, namesOf, solved, unsolved } from './attempt.ts'
+import type { LevelCheck } from './attempt.ts'
 
 const { repair: text } = verdictText
 

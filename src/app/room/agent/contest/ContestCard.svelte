@@ -20,11 +20,11 @@
   import CopyButton from '#app/ui/CopyButton.svelte'
   import { pickedFiles } from '#app/ui/pickedFiles'
   import { saveFile } from '#app/ui/saveFile'
-  import { agentResults } from '../agentResults.svelte'
+  import { agentResults } from '../agentResults.svelte.ts'
   import ContestChart from './ContestChart.svelte'
   import ContestVerdict from './ContestVerdict.svelte'
-  import { isSameProgram } from '../isSameProgram'
-  import { contestRun as run } from './contestRun.svelte'
+  import { isSameProgram } from '../isSameProgram.ts'
+  import { contestRun as run } from './contestRun.svelte.ts'
 
   /** Plays the draft, or a workshop's files, against the presets in simulated chaos rooms, and shows the ranking. */
   let {

@@ -2,8 +2,8 @@
   import type { AgentProgram } from '#agent/config/config'
   import { differenceOf, MIN_SEEDS_FOR_MARGIN, type Standing } from '#shared/contest/contestRanking'
   import { contestText as text } from '#app/i18n/agent/contest'
-  import { agentResults } from '../agentResults.svelte'
-  import { isSameProgram } from '../isSameProgram'
+  import { agentResults } from '../agentResults.svelte.ts'
+  import { isSameProgram } from '../isSameProgram.ts'
 
   /** Says in words how the user's agent compares with their earlier one, with the best other preset and with doing nothing. */
   let { standings, earlier }: { standings: readonly Standing[]; earlier: AgentProgram | undefined } = $props()

@@ -4,7 +4,7 @@ import type { Connection } from '#shared/workers/client'
 import { DEFAULT_CONTEST, runContest } from '#shared/contest/contest'
 import type { ContestSettings, Entrant, EntrantResults } from '#shared/contest/contest'
 import { messageOf } from '#shared/text/errorMessage'
-import { isSameProgram } from '../isSameProgram'
+import { isSameProgram } from '../isSameProgram.ts'
 
 export class ContestRun {
   status = $state<'none' | 'running' | 'stopped' | 'done'>('none')

@@ -3,7 +3,7 @@ import type { AgentProgram } from '#agent/config/config'
 import type { SimApi } from '#shared/api'
 import { IDLE_ENTRANT } from '#shared/contest/contest'
 import type { Entrant } from '#shared/contest/contest'
-import { ContestRun } from './contestRun.svelte'
+import { ContestRun } from './contestRun.svelte.ts'
 
 const SETTINGS = { firstSeed: 1, seeds: 2, blocks: 8 }
 const own = (script: string): Entrant => ({ kind: 'own', name: 'agent', program: { toml: '', script } })

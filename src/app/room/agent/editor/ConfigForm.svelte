@@ -2,7 +2,7 @@
   import { untrack } from 'svelte'
   import { CONFIG_KEYS, configKeyPath, type ConfigKey, type Effect } from '#agent/config/schema'
   import { agentText } from '#app/i18n/agent/agent'
-  import type { AgentEditor } from '../agentEditor.svelte'
+  import type { AgentEditor } from '../agentEditor.svelte.ts'
   import FormField from './FormField.svelte'
 
   /** Shows the configuration keys as form controls, grouped by the tables of the TOML file. */

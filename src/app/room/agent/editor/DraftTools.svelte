@@ -8,8 +8,8 @@
   import { copyText } from '#app/ui/clipboard'
   import { pickedFiles } from '#app/ui/pickedFiles'
   import { saveFile } from '#app/ui/saveFile'
-  import type { AgentEditor } from '../agentEditor.svelte'
-  import { packAgent } from '../agentLink'
+  import type { AgentEditor } from '../agentEditor.svelte.ts'
+  import { packAgent } from '../agentLink.ts'
 
   /** Undoes an edit, and moves the draft in and out as files or as a link. */
   let { editor, onimport }: { editor: AgentEditor; onimport: (part: 'toml' | 'script') => void } = $props()

@@ -2,7 +2,7 @@
   import { configKeyPath, type ConfigKey, type Effect } from '#agent/config/schema'
   import { capitalise } from '#agent/config/toml'
   import { agentText } from '#app/i18n/agent/agent'
-  import type { AgentEditor } from '../agentEditor.svelte'
+  import type { AgentEditor } from '../agentEditor.svelte.ts'
   import NumberInput from '#app/ui/NumberInput.svelte'
   import { SHARE, type NumberRule } from '#app/ui/parseNumber'
   import { VERBATIM } from '#app/ui/verbatim'

@@ -5,7 +5,7 @@
   import { agentText } from '#app/i18n/agent/agent'
   import NumberInput from '#app/ui/NumberInput.svelte'
   import { SHARE } from '#app/ui/parseNumber'
-  import type { AgentEditor } from '../agentEditor.svelte'
+  import type { AgentEditor } from '../agentEditor.svelte.ts'
 
   /**
    * Lets the user choose one of the nine personality types, the personality derived from the

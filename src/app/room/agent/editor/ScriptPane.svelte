@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { EXAMPLES, type ExampleName } from '#agent/config/presets'
-  import { hasBacking } from '../../backing/hasBacking'
+  import { hasBacking } from '../../backing/hasBacking.ts'
   import { agentText } from '#app/i18n/agent/agent'
   import { BACKING_API } from '#app/i18n/agent/scriptBacking'
   import { useApp } from '#app/session/appContext'
   import type { EditorProblem } from '#app/ui/editor/editorProblem'
-  import type { AgentEditor } from '../agentEditor.svelte'
+  import type { AgentEditor } from '../agentEditor.svelte.ts'
   import CodeEditor from '#app/ui/editor/CodeEditor.svelte'
   import Disclosure from '#app/ui/Disclosure.svelte'
 

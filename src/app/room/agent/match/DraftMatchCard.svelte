@@ -5,14 +5,14 @@
   import { matchText } from '#app/i18n/agent/match'
   import { SAVED_MATCH_HREF } from '#app/session/navigation/routes'
   import Bar from '#app/ui/Bar.svelte'
-  import { avatarsOf } from '../../match/entryAvatars'
+  import { avatarsOf } from '../../match/entryAvatars.ts'
   import MatchMap from '../../match/map/MatchMap.svelte'
   import MatchViewer from '../../match/MatchViewer.svelte'
-  import { saveMatch } from '../../match/saveMatch'
-  import { isSameProgram } from '../isSameProgram'
-  import { draftMatch as match } from './draftMatch.svelte'
+  import { saveMatch } from '../../match/saveMatch.ts'
+  import { isSameProgram } from '../isSameProgram.ts'
+  import { draftMatch as match } from './draftMatch.svelte.ts'
   import DraftScore from './DraftScore.svelte'
-  import { OWN } from './verdictOf'
+  import { OWN } from './verdictOf.ts'
 
   /** The draft's match against the house agents. Before the first run, it shows the rules. */
   let { draft, online }: { draft: AgentProgram; online: (line: number | null) => void } = $props()

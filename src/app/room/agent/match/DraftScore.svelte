@@ -2,7 +2,7 @@
   import { formatScore } from '#shared/match/matchRanking'
   import { agentMatchText as text } from '#app/i18n/agent/agentMatch'
   import { matchText } from '#app/i18n/agent/match'
-  import type { Verdict } from './verdictOf'
+  import type { Verdict } from './verdictOf.ts'
 
   /** The draft's one score, its change since the last run, and the next house agent to beat. */
   let { verdict }: { verdict: Verdict } = $props()

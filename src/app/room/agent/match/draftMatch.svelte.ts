@@ -4,9 +4,9 @@ import type { Entrant } from '#shared/contest/contest'
 import type { MatchResults } from '#shared/match/match'
 import { DEFAULT_MATCH } from '#shared/match/rules'
 import { matchText } from '#app/i18n/agent/match'
-import { fetchHouseField } from '../../match/houseField'
-import { MatchRun } from '../../match/matchRun.svelte'
-import { verdictOf } from './verdictOf'
+import { fetchHouseField } from '../../match/houseField.ts'
+import { MatchRun } from '../../match/matchRun.svelte.ts'
+import { verdictOf } from './verdictOf.ts'
 
 class DraftMatch {
   readonly #run = new MatchRun()

@@ -4,7 +4,7 @@
    * measures them as a screen because this is a component file.
    */
   import DialFace from './DialFace.svelte'
-  import { LivePicture } from './livePicture.svelte'
+  import { LivePicture } from './livePicture.svelte.ts'
   import RingBadges from './RingBadges.svelte'
   import RuleLegend from './RuleLegend.svelte'
 

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { useApp } from '#app/session/appContext'
-  import type { RingGeometry, RingNode } from '../ringLayout'
-  import { badgePlaces } from './badgePlaces'
+  import type { RingGeometry, RingNode } from '../ringLayout.ts'
+  import { badgePlaces } from './badgePlaces.ts'
   import Emblem from './Emblem.svelte'
-  import { BADGE_SIZE } from './emblems'
-  import type { LivePicture } from './livePicture.svelte'
+  import { BADGE_SIZE } from './emblems.ts'
+  import type { LivePicture } from './livePicture.svelte.ts'
 
   /** Draws beside each node what it brings to the round, such as its ticket or its disk. */
   let { picture, geometry, nodes }: { picture: LivePicture; geometry: RingGeometry; nodes: readonly RingNode[] } =

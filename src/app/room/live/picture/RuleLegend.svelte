@@ -2,8 +2,8 @@
   import { pictureText, type RuleText } from '#app/i18n/room/familyPictures'
   import { familyName } from '#app/ui/familyText'
   import Emblem from './Emblem.svelte'
-  import { BADGE_SIZE } from './emblems'
-  import type { LivePicture } from './livePicture.svelte'
+  import { BADGE_SIZE } from './emblems.ts'
+  import type { LivePicture } from './livePicture.svelte.ts'
 
   /** Says how the proposer is chosen. With room to spare, it names the family and explains the picture's objects. */
   let { picture, isBrief }: { picture: LivePicture; isBrief: boolean } = $props()

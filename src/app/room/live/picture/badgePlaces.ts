@@ -1,7 +1,7 @@
 /** Finds a place beside each node for its badge, where it covers no avatar, name, clock or other badge. */
 import type { Hex } from '#shared/hex'
-import { dialRadius, type RingGeometry } from '../ringLayout'
-import { BADGE_SIZE } from './emblems'
+import { dialRadius, type RingGeometry } from '../ringLayout.ts'
+import { BADGE_SIZE } from './emblems.ts'
 
 /** A rectangle in pixels, by its centre relative to the ring's, and half of its width and height. */
 export interface Area {

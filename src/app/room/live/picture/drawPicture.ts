@@ -4,9 +4,9 @@ import { GOLD, GREY, ticket as drawTicket } from '#app/ui/drawing/things'
 import { pictureText as text } from '#app/i18n/room/familyPictures'
 import type { Avatar } from '#app/session/avatars/avatars'
 import { COLOUR, face, group, label, moved, type Marks, type Point, type Size } from '#app/ui/drawing/marks'
-import * as emblem from './emblems'
-import { ORIGIN } from './emblems'
-import { fractionOfHex, type PictureFacts, type Rule } from './pictureFacts'
+import * as emblem from './emblems.ts'
+import { ORIGIN } from './emblems.ts'
+import { fractionOfHex, type PictureFacts, type Rule } from './pictureFacts.ts'
 
 export interface PictureDrawing {
   /** Drawn around the origin, within `FACE_SIZE`. Without it, the dial keeps its plain face. */

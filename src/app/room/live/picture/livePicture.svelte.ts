@@ -1,9 +1,9 @@
 import type { Hex } from '#shared/hex'
 import type { NodeState } from '#app/session/nodeState.svelte.js'
-import type { RingGeometry } from '../ringLayout'
-import { hasRoomForCaption } from './badgePlaces'
-import { drawPicture, type PictureDrawing } from './drawPicture'
-import { pictureFacts, ruleOf, type PictureFacts, type Rule } from './pictureFacts'
+import type { RingGeometry } from '../ringLayout.ts'
+import { hasRoomForCaption } from './badgePlaces.ts'
+import { drawPicture, type PictureDrawing } from './drawPicture.ts'
+import { pictureFacts, ruleOf, type PictureFacts, type Rule } from './pictureFacts.ts'
 
 /** The picture of a node's family. The views change with every vote, but it is redrawn only when its facts do. */
 export class LivePicture {

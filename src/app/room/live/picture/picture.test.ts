@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import type { BlockView, Candidate, RoundView } from '#shared/views/chain'
 import { avatarAt } from '#app/session/avatars/avatars'
 import { wordsOf } from '#app/ui/drawing/marks'
-import { RING_CROWD_THRESHOLD, ringAngles, ringPosition } from '../ringLayout'
-import { badgePlaces, hasRoomForCaption, overlap, takenAreas } from './badgePlaces'
-import { drawPicture } from './drawPicture'
-import { pictureFacts, ruleOf, type PictureView } from './pictureFacts'
+import { RING_CROWD_THRESHOLD, ringAngles, ringPosition } from '../ringLayout.ts'
+import { badgePlaces, hasRoomForCaption, overlap, takenAreas } from './badgePlaces.ts'
+import { drawPicture } from './drawPicture.ts'
+import { pictureFacts, ruleOf, type PictureView } from './pictureFacts.ts'
 
 const candidate = (proposer: string, ticket: string) => ({ proposer, ticket, hash: null }) as Candidate
 const PAST = [candidate('ada', '10000000'), candidate('ben', '80000000'), candidate('cy', 'f0000000')]

@@ -8,7 +8,7 @@ import type { FamilyRules } from '#shared/views/room'
 import type { pictureText } from '#app/i18n/room/familyPictures'
 import type { NodeState } from '#app/session/nodeState.svelte.js'
 import { isKnownInAdvance } from '#app/session/proposerRanking'
-import { decidedHead } from '../../chain/winnerStory'
+import { decidedHead } from '../../chain/winnerStory.ts'
 
 export type Rule = keyof typeof pictureText.rules
 export type PictureView = Pick<NodeState, 'round' | 'chain' | 'rankings' | 'rules'>

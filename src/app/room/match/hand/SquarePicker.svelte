@@ -2,7 +2,7 @@
   import { MAP_SIZE, nearestSquare, type Square } from '#agent/script/tasteMap'
   import type { ListenerTurn } from '#shared/match/match'
   import { handText as text } from '#app/i18n/agent/handPlay'
-  import { pointOf, squareAt } from '../map/geometry'
+  import { pointOf, squareAt } from '../map/geometry.ts'
 
   /** Lies over the map, and lets the user choose a square by pointer or by keyboard. */
   let {

@@ -1,7 +1,7 @@
 /** Chooses the sentence that teaches the next rule of a match, or else the one that says what the last move earned. */
 import type { MatchTurn } from '#shared/match/match'
 import { handText } from '#app/i18n/agent/handPlay'
-import { supportOf } from '../turnFacts'
+import { supportOf } from '../turnFacts.ts'
 
 /** @param wanted the entry that the player has chosen as an ally */
 export function adviceFor(

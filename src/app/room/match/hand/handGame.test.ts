@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { fakeStorage } from '#app/testing/fakeStorage'
-import { loadHandGame, saveHandGame } from './handGame'
+import { loadHandGame, saveHandGame } from './handGame.ts'
 
 const MOVE = { square: [0, 31], ally: 2 }
 

@@ -6,9 +6,9 @@ import { DEFAULT_MATCH } from '#shared/match/rules'
 import { messageOf } from '#shared/text/errorMessage'
 import { openMatchWorker } from '#shared/workers/matchWorker'
 import { matchText } from '#app/i18n/agent/match'
-import { fetchHouseField } from '../houseField'
-import { MatchLane } from '../matchLane'
-import { saveHandGame, type HandGame } from './handGame'
+import { fetchHouseField } from '../houseField.ts'
+import { MatchLane } from '../matchLane.ts'
+import { saveHandGame, type HandGame } from './handGame.ts'
 
 /** The person's index among the entrants. */
 export const PLAYER = 0

@@ -4,9 +4,9 @@
   import type { MatchTurn } from '#shared/match/match'
   import type { Avatar } from '#app/session/avatars/avatars'
   import { matchText } from '#app/i18n/agent/match'
-  import { isDarkTheme } from './darkTheme'
-  import { paintScene } from './paintScene'
-  import { SceneBuilder } from './scene'
+  import { isDarkTheme } from './darkTheme.ts'
+  import { paintScene } from './paintScene.ts'
+  import { SceneBuilder } from './scene.ts'
   import TasteSamples from './TasteSamples.svelte'
 
   /** The map of tastes after one turn. It animates the step from one turn to the next, and jumps otherwise. */

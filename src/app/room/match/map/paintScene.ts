@@ -1,9 +1,9 @@
 /** Paints one moment of a turn: all move, the memes land, the listeners choose, and their tickets flow. */
 import { between, fractionOf } from '#app/ui/drawing/marks'
-import { squareWidth } from './geometry'
+import { squareWidth } from './geometry.ts'
 import type { Point } from '#app/ui/drawing/marks'
-import type { Marker, Mover, Scene } from './scene'
-import type { Sprite } from './sprites'
+import type { Marker, Mover, Scene } from './scene.ts'
+import type { Sprite } from './sprites.ts'
 
 type Context = CanvasRenderingContext2D
 

@@ -3,12 +3,12 @@ import type { MatchTurn } from '#shared/match/match'
 import { matchText } from '#app/i18n/agent/match'
 import type { Avatar } from '#app/session/avatars/avatars'
 import { GREY } from '#app/ui/drawing/things'
-import { orderOf, scoresAfter, supportOf } from '../turnFacts'
-import { nudged, pointOf, squareWidth } from './geometry'
+import { orderOf, scoresAfter, supportOf } from '../turnFacts.ts'
+import { nudged, pointOf, squareWidth } from './geometry.ts'
 import type { Point } from '#app/ui/drawing/marks'
-import { placeCards } from './placeCards'
-import { cardSprite, listenerSprite, markerSprite, ticketSprite } from './sprites'
-import type { Sprite } from './sprites'
+import { placeCards } from './placeCards.ts'
+import { cardSprite, listenerSprite, markerSprite, ticketSprite } from './sprites.ts'
+import type { Sprite } from './sprites.ts'
 
 export interface Mover {
   readonly from: Point

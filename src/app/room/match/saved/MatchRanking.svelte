@@ -5,7 +5,7 @@
   import { matchText } from '#app/i18n/agent/match'
   import { savedMatchText as text } from '#app/i18n/agent/savedMatch'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
-  import { avatarsOf } from '../entryAvatars'
+  import { avatarsOf } from '../entryAvatars.ts'
 
   /** Every entry of a match, with its score or with the reason why it has none. */
   let {

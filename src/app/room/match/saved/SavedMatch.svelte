@@ -8,7 +8,7 @@
   import { savedMatchText as text } from '#app/i18n/agent/savedMatch'
   import { pickedFiles } from '#app/ui/pickedFiles'
   import { saveFile } from '#app/ui/saveFile'
-  import { avatarsOf } from '../entryAvatars'
+  import { avatarsOf } from '../entryAvatars.ts'
   import MatchViewer from '../MatchViewer.svelte'
   import MatchRanking from './MatchRanking.svelte'
 

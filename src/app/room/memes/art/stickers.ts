@@ -17,8 +17,8 @@ import {
   RED,
   rect,
   ROSE
-} from './shapes'
-import type { Shape } from './shapes'
+} from './shapes.ts'
+import type { Shape } from './shapes.ts'
 
 export interface Sticker {
   readonly id: number

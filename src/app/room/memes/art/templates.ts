@@ -30,8 +30,8 @@ import {
   SAND,
   TEAL,
   VIOLET
-} from './shapes'
-import type { Shape } from './shapes'
+} from './shapes.ts'
+import type { Shape } from './shapes.ts'
 import { templateText } from '#app/i18n/social/memeTemplates'
 
 /**

@@ -6,12 +6,12 @@
   import { useApp } from '#app/session/appContext'
   import { openClass } from '#app/session/openClass.svelte.js'
   import NodeNeeded from '../../joining/NodeNeeded.svelte'
-  import { classModeration } from '../classModeration.svelte'
-  import type { HiddenMemes } from './hiddenMemes.svelte'
+  import { classModeration } from '../classModeration.svelte.ts'
+  import type { HiddenMemes } from './hiddenMemes.svelte.ts'
   import HideListSharing from './HideListSharing.svelte'
   import MemeCard from './MemeCard.svelte'
-  import { continuationOf, unlistedOf, updatedInPlace } from './memeList'
-  import { oneAtATime } from './oneAtATime'
+  import { continuationOf, unlistedOf, updatedInPlace } from './memeList.ts'
+  import { oneAtATime } from './oneAtATime.ts'
   import LoadMoreSentinel from './LoadMoreSentinel.svelte'
 
   /**

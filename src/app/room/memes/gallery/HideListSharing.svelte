@@ -2,7 +2,7 @@
   import { memeText } from '#app/i18n/social/memes'
   import { useApp } from '#app/session/appContext'
   import CopyButton from '#app/ui/CopyButton.svelte'
-  import type { HiddenMemes } from './hiddenMemes.svelte'
+  import type { HiddenMemes } from './hiddenMemes.svelte.ts'
   import { VERBATIM } from '#app/ui/verbatim'
 
   /**

@@ -9,14 +9,14 @@
   import ProofLink from '../../proofs/ProofLink.svelte'
   import NodeNeeded from '../../joining/NodeNeeded.svelte'
   import { shortHash } from '#app/i18n/format'
-  import type { HiddenMemes } from './hiddenMemes.svelte'
-  import { describeMeme } from '../describeMeme'
+  import type { HiddenMemes } from './hiddenMemes.svelte.ts'
+  import { describeMeme } from '../describeMeme.ts'
   import { blockHref, GALLERY_HREF, memeHref, remixHref } from '#app/session/navigation/routes'
   import MemeAnswers from '../MemeAnswers.svelte'
   import MemeEarnings from '../MemeEarnings.svelte'
   import MemeImage from '../MemeImage.svelte'
   import QualityBars from '../QualityBars.svelte'
-  import { oneAtATime } from './oneAtATime'
+  import { oneAtATime } from './oneAtATime.ts'
   import Reactions from './Reactions.svelte'
 
   /** Shows one meme with all the data that the chain stores about it. */

@@ -2,9 +2,9 @@
   import type { MemeView, ReactionName } from '#shared/social/memes'
   import { memeText } from '#app/i18n/social/memes'
   import { useApp } from '#app/session/appContext'
-  import { reactionForecasts } from '../../backing/forecastSentences'
-  import { hasBacking } from '../../backing/hasBacking'
-  import { Submission } from '../../transactions/submission.svelte'
+  import { reactionForecasts } from '../../backing/forecastSentences.ts'
+  import { hasBacking } from '../../backing/hasBacking.ts'
+  import { Submission } from '../../transactions/submission.svelte.ts'
   import SubmissionStatus from '../../transactions/SubmissionStatus.svelte'
   import ReactionIcon from './ReactionIcon.svelte'
 

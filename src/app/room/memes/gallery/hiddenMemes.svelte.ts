@@ -6,7 +6,7 @@
 import type { ApiResult } from '#shared/apiResult'
 import { extractPastedJson } from '#core/encoding/pastedText'
 import { loadJson, saveJson, onStorageChange } from '#app/session/browserStorage'
-import { classModeration } from '../classModeration.svelte'
+import { classModeration } from '../classModeration.svelte.ts'
 import { hiddenMemesText } from '#app/i18n/social/hiddenMemes'
 
 const STORAGE_KEY = 'quorumble.hidden-memes'

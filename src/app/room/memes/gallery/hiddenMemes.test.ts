@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { HiddenMemes } from './hiddenMemes.svelte'
+import { HiddenMemes } from './hiddenMemes.svelte.ts'
 
 const key = (digit: string): string => digit.repeat(64)
 

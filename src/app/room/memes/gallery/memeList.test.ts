@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { MemePage, MemeView } from '#shared/social/memes'
-import { continuationOf, unlistedOf, updatedInPlace } from './memeList'
+import { continuationOf, unlistedOf, updatedInPlace } from './memeList.ts'
 
 const meme = (number: number, id = `meme ${number}`) => ({ id, number, final: false }) as MemeView
 const pageOf = (...memes: MemeView[]) => ({ memes }) as MemePage

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { oneAtATime } from './oneAtATime'
+import { oneAtATime } from './oneAtATime.ts'
 
 it('runs once more for all the calls that come during a run', async () => {
   const steps: string[] = []

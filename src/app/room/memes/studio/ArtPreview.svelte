@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { colourOf, type Shape } from '../art/shapes'
+  import { colourOf, type Shape } from '../art/shapes.ts'
 
   /** Renders a template or a sticker as a small SVG. */
   let { shapes, units, tint = 0 }: { shapes: readonly Shape[]; units: number; tint?: number } = $props()

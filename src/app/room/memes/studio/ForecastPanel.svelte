@@ -4,12 +4,12 @@
   import { audienceText as text } from '#app/i18n/social/memeAudience'
   import { memeText } from '#app/i18n/social/memes'
   import { useApp } from '#app/session/appContext'
-  import { hasBacking } from '../../backing/hasBacking'
+  import { hasBacking } from '../../backing/hasBacking.ts'
   import CompanyChaosButton from '../../live/CompanyChaosButton.svelte'
   import CompanyOffer from '../../live/CompanyOffer.svelte'
   import AudienceRow from '../AudienceRow.svelte'
-  import { classModeration } from '../classModeration.svelte'
-  import { TAGS_MAX, type StudioState } from './studioState.svelte'
+  import { classModeration } from '../classModeration.svelte.ts'
+  import { TAGS_MAX, type StudioState } from './studioState.svelte.ts'
 
   /** Predicts how each validator will take the draft, and offers the change that would help most. */
   let { studio, inspection }: { studio: StudioState; inspection: MemeInspection } = $props()

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { memeText } from '#app/i18n/social/memes'
   import { useApp } from '#app/session/appContext'
-  import { layerName } from '../describeMeme'
-  import { colourOf } from '../art/shapes'
-  import { contrastingColour } from '../memePainter'
-  import { stickerOf } from '../art/stickers'
-  import type { StudioState } from './studioState.svelte'
+  import { layerName } from '../describeMeme.ts'
+  import { colourOf } from '../art/shapes.ts'
+  import { contrastingColour } from '../memePainter.ts'
+  import { stickerOf } from '../art/stickers.ts'
+  import type { StudioState } from './studioState.svelte.ts'
   import ArtPreview from './ArtPreview.svelte'
 
   /**

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { memeText } from '#app/i18n/social/memes'
   import { pickedFiles } from '#app/ui/pickedFiles'
-  import type { PhotoImport } from './photoImport.svelte'
-  import type { StudioState } from './studioState.svelte'
+  import type { PhotoImport } from './photoImport.svelte.ts'
+  import type { StudioState } from './studioState.svelte.ts'
 
   /**
    * Lets the user choose a picture file as the meme's background. The picture never leaves the

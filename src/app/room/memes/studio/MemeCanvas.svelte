@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { MemeLayer } from '#shared/social/memes'
   import { memeText } from '#app/i18n/social/memes'
-  import { describeMeme } from '../describeMeme'
-  import { strokeFromPoints } from './pictureEdits'
-  import { loadFontFor, textOf } from '../font'
-  import { extentOf, layerAt, paintMeme, paintOver, CANVAS_UNITS } from '../memePainter'
-  import type { StudioState } from './studioState.svelte'
+  import { describeMeme } from '../describeMeme.ts'
+  import { strokeFromPoints } from './pictureEdits.ts'
+  import { loadFontFor, textOf } from '../font.ts'
+  import { extentOf, layerAt, paintMeme, paintOver, CANVAS_UNITS } from '../memePainter.ts'
+  import type { StudioState } from './studioState.svelte.ts'
 
   /**
    * The studio's interactive canvas. Dragging moves a layer, two fingers resize and rotate it, and

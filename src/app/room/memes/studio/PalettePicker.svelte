@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { PALETTE } from '../art/shapes'
-  import { contrastingColour } from '../memePainter'
-  import { colourOf } from '../art/shapes'
+  import { PALETTE } from '../art/shapes.ts'
+  import { contrastingColour } from '../memePainter.ts'
+  import { colourOf } from '../art/shapes.ts'
 
   /** Shows the sixteen palette colours as labelled radio buttons. */
   let { label, value, onpick }: { label: string; value: number; onpick: (colour: number) => void } = $props()

@@ -4,7 +4,7 @@
  */
 import type { MemeLayer, MemePicture, TextStyle } from '#shared/social/memes'
 import { SavedDraft } from '#app/session/drafts/savedDraft.svelte.js'
-import { LAYERS_MAX } from './pictureEdits'
+import { LAYERS_MAX } from './pictureEdits.ts'
 
 export type MemeKind = 'picture' | 'text' | 'ascii'
 

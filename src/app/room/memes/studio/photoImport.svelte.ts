@@ -1,6 +1,6 @@
 /** Opens a photo that the user has chosen, dropped or pasted, and makes it the draft's background. */
-import type { PictureError } from './pictureFile'
-import type { StudioState } from './studioState.svelte'
+import type { PictureError } from './pictureFile.ts'
+import type { StudioState } from './studioState.svelte.ts'
 
 export class PhotoImport {
   isBusy = $state(false)
@@ -20,7 +20,7 @@ export class PhotoImport {
     this.#latest = file
     this.error = null
     this.isBusy = true
-    const reader = await import('./pictureFile').catch(() => null)
+    const reader = await import('./pictureFile.ts').catch(() => null)
     const opened = (await reader?.openPicture(file)) ?? 'no-reader'
     if (file !== this.#latest) return
     this.isBusy = false

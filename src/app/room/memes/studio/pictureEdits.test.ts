@@ -13,9 +13,9 @@ import {
   STROKE_STEP
 } from '#core/memeFormat/memeRecipe'
 import { checkMemeText, LAYER_TEXT_RULE } from '#core/memeFormat/memeText'
-import { PALETTE } from '../art/shapes'
-import { STICKERS } from '../art/stickers'
-import { TEMPLATES, templateOf } from '../art/templates'
+import { PALETTE } from '../art/shapes.ts'
+import { STICKERS } from '../art/stickers.ts'
+import { TEMPLATES, templateOf } from '../art/templates.ts'
 import {
   addLayer,
   applyTemplate,
@@ -24,8 +24,8 @@ import {
   reorderLayer,
   LAYER_SIZE_RANGES,
   strokeFromPoints
-} from './pictureEdits'
-import { strokePointsOf, GRID_STEP_UNITS, CANVAS_UNITS } from '../memePainter'
+} from './pictureEdits.ts'
+import { strokePointsOf, GRID_STEP_UNITS, CANVAS_UNITS } from '../memePainter.ts'
 
 const EMPTY: MemePicture = { template: 0, ground: 1, layers: [] }
 const sticker = (x: number): MemePicture['layers'][number] => ({

@@ -3,8 +3,8 @@
  * encoded form of a picture) can hold, so the studio shows exactly what will be published.
  */
 import type { MemeLayer, MemePicture } from '#shared/social/memes'
-import type { Template } from '../art/templates'
-import { GRID_STEP_UNITS, CANVAS_UNITS } from '../memePainter'
+import type { Template } from '../art/templates.ts'
+import { GRID_STEP_UNITS, CANVAS_UNITS } from '../memePainter.ts'
 
 /** The most layers in a picture. Must match `MAX_LAYERS` in core/limits.ts. */
 export const LAYERS_MAX = 24

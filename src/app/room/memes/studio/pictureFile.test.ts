@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { FILE_BYTES_MAX, backgroundFor, openPicture, checkPictureFile } from './pictureFile'
-import { pictureSize } from './pictureHeader'
+import { FILE_BYTES_MAX, backgroundFor, openPicture, checkPictureFile } from './pictureFile.ts'
+import { pictureSize } from './pictureHeader.ts'
 
 const bytesOf = (...parts: (string | number[])[]) => {
   const bytes = parts.flatMap(part =>

@@ -5,7 +5,7 @@
  * declared size. Only raster formats are accepted, which excludes SVG and HTML. An accepted picture
  * is re-encoded, so none of its metadata, such as the location, or original bytes remain.
  */
-import { otherFormat, pictureSize, type PictureType } from './pictureHeader'
+import { otherFormat, pictureSize, type PictureType } from './pictureHeader.ts'
 
 /** The largest picture file that is read. It leaves room for the most detailed photograph that opens. */
 export const FILE_BYTES_MAX = 128 * 1024 * 1024

@@ -6,13 +6,13 @@ import type { MemeContentView, MemeDraft, MemeLayer, MemePicture } from '#shared
 import { memeText } from '#app/i18n/social/memes'
 import type { Version } from '#app/session/drafts/draftHistory.svelte.js'
 import type { SavedDraft } from '#app/session/drafts/savedDraft.svelte.js'
-import { STICKERS, stickerOf } from '../art/stickers'
-import { TEMPLATES, templateOf } from '../art/templates'
-import { PAPER, INK } from '../art/shapes'
-import { openSavedDraft } from './draft'
-import type { Draft, MemeKind } from './draft'
-import { addLayer, applyTemplate, changeLayer, LAYERS_MAX, removeLayer, reorderLayer } from './pictureEdits'
-import type { LayerChange } from './pictureEdits'
+import { STICKERS, stickerOf } from '../art/stickers.ts'
+import { TEMPLATES, templateOf } from '../art/templates.ts'
+import { PAPER, INK } from '../art/shapes.ts'
+import { openSavedDraft } from './draft.ts'
+import type { Draft, MemeKind } from './draft.ts'
+import { addLayer, applyTemplate, changeLayer, LAYERS_MAX, removeLayer, reorderLayer } from './pictureEdits.ts'
+import type { LayerChange } from './pictureEdits.ts'
 
 /** The most undo steps retained. This bounds memory and is enough for a long editing session. */
 const MAX_UNDO_STEPS = 200

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { StudioState } from './studioState.svelte'
+import { StudioState } from './studioState.svelte.ts'
 import { fakeStorage } from '#app/testing/fakeStorage'
 
 beforeEach(() => void vi.useFakeTimers())

@@ -20,7 +20,7 @@ import { PERSONALITIES } from '#core/opinions/personalities'
 import { appendBlock, compose, createNetwork, signerAt } from '#core/testing/network'
 import type { TestNetwork } from '#core/testing/network'
 import { encodeMessage } from '#core/encoding/wire'
-import { chaos } from '../rules'
+import { chaos } from '../rules.ts'
 import { STATE_VERSION } from '#core/state/version'
 
 /**

@@ -9,8 +9,8 @@ import type { Genesis, Plot } from '#core/schema'
 import { featuresOf, RULES_VERSION } from '#core/state/version'
 import { appendBlock, createNetwork, signerAt } from '#core/testing/network'
 import type { TestNetwork } from '#core/testing/network'
-import { plotRoot } from '../plot'
-import { spacetime } from '../rules'
+import { plotRoot } from '../plot.ts'
+import { spacetime } from '../rules.ts'
 import { leafFunctionFor, PAGE_FUNCTION } from '#core/plots/leafFunctions'
 
 /** Returns the deterministic seed of the test plot with this number. */

@@ -5,8 +5,8 @@ import { block, CARD, forkTag, member, portrait, seats, tag, vote, seatPlace } f
 import { arrow, between, box, group, label, MIDDLE, moved, note, path, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { firstNodes } from '#app/lab/scriptedFaults'
-import { avatarOf, colourOf, memberOf, nameOf, quorumOf } from '../cast'
-import { tallyOf } from './seating'
+import { avatarOf, colourOf, memberOf, nameOf, quorumOf } from '../cast.ts'
+import { tallyOf } from './seating.ts'
 import { namedPortrait } from '#app/ui/drawing/things'
 
 const text = pictureText.ballot

@@ -4,8 +4,8 @@ import { block, cross, portrait, RIVAL_COLOURS, tag, tear } from '#app/ui/drawin
 import { COLOUR, faded, label, MIDDLE, moved, path } from '#app/ui/drawing/marks'
 import type { Marks, Point, Size } from '#app/ui/drawing/marks'
 import { FERN, firstNodes, MOTH, OTTER, QUARTZ, WREN } from '#app/lab/scriptedFaults'
-import { colourOf, memberOf } from '../cast'
-import type { Move, Position } from '../story'
+import { colourOf, memberOf } from '../cast.ts'
+import type { Move, Position } from '../story.ts'
 import { coin, GREY } from '#app/ui/drawing/things'
 
 const text = pictureText.mining

@@ -18,7 +18,7 @@ import {
 } from '#app/ui/drawing/marks'
 import type { Marks, Point, Size } from '#app/ui/drawing/marks'
 import { FERN, firstNodes, MOTH } from '#app/lab/scriptedFaults'
-import { avatarOf, memberOf, quorumOf } from '../cast'
+import { avatarOf, memberOf, quorumOf } from '../cast.ts'
 import { GREY } from '#app/ui/drawing/things'
 
 const text = pictureText.recovery

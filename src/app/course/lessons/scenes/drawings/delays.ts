@@ -4,7 +4,7 @@ import { EMPTY, portrait, solid, tag, tinted } from '#app/ui/drawing/figures'
 import { arrow, bar, between, COLOUR, face, group, label, line, MIDDLE, moved, note, path } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { firstNodes, MOTH, OTTER } from '#app/lab/scriptedFaults'
-import { avatarOf, memberOf } from '../cast'
+import { avatarOf, memberOf } from '../cast.ts'
 
 const text = pictureText.delays
 

@@ -5,7 +5,7 @@ import { block, member, portrait, RIVAL_COLOURS, seats, tag, vote } from '#app/u
 import type { Member } from '#app/ui/drawing/figures'
 import { between, COLOUR, label, line, MIDDLE, moved, note, path, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point, Size } from '#app/ui/drawing/marks'
-import { avatarOf, memberOf, quorumOf } from '../cast'
+import { avatarOf, memberOf, quorumOf } from '../cast.ts'
 
 const text = pictureText.faults
 

@@ -3,7 +3,7 @@ import { pictureText } from '#app/i18n/course/pictures/longestChain'
 import { block, cross, tag } from '#app/ui/drawing/figures'
 import { COLOUR, faded, label, line, MIDDLE, moved, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
-import { colourOf, memberOf } from '../cast'
+import { colourOf, memberOf } from '../cast.ts'
 import { GREY, namedPortrait } from '#app/ui/drawing/things'
 
 const text = pictureText.mining

@@ -17,7 +17,7 @@ import {
 } from '#app/ui/drawing/marks'
 import type { Marks, Point, Size } from '#app/ui/drawing/marks'
 import { firstNodes, QUARTZ } from '#app/lab/scriptedFaults'
-import { colourOf, memberOf } from '../cast'
+import { colourOf, memberOf } from '../cast.ts'
 import { GREY, key, laptop, namedPortrait, ticket } from '#app/ui/drawing/things'
 
 const text = pictureText.keys

@@ -5,10 +5,10 @@ import { cross, portrait, RIVAL_COLOURS, seats, solid, tag, tick, vote } from '#
 import { arrow, between, box, COLOUR, group, label, line, MIDDLE, moved, note } from '#app/ui/drawing/marks'
 import type { Marks, Point, Size } from '#app/ui/drawing/marks'
 import { FERN, firstNodes, MOTH, OTTER, QUARTZ, WREN } from '#app/lab/scriptedFaults'
-import { avatarOf, memberOf, nameOf, quorumOf, toggled } from '../cast'
-import { required } from '../required'
-import type { Position } from '../story'
-import { tallyOf } from './seating'
+import { avatarOf, memberOf, nameOf, quorumOf, toggled } from '../cast.ts'
+import { required } from '../required.ts'
+import type { Position } from '../story.ts'
+import { tallyOf } from './seating.ts'
 import { coin, GREY, person } from '#app/ui/drawing/things'
 
 const text = pictureText.ledgers

@@ -3,8 +3,8 @@ import { pictureText } from '#app/i18n/course/pictures/liveness'
 import { block, portrait, seats, stopwatch, tag } from '#app/ui/drawing/figures'
 import { COLOUR, label, MIDDLE, moved, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point, Size } from '#app/ui/drawing/marks'
-import { avatarOf, colourOf, memberOf } from '../cast'
-import { verdict } from './faults'
+import { avatarOf, colourOf, memberOf } from '../cast.ts'
+import { verdict } from './faults.ts'
 
 const text = pictureText.veto
 

@@ -17,7 +17,7 @@ import {
 } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { FERN, firstNodes, MOTH } from '#app/lab/scriptedFaults'
-import { avatarOf, memberOf, nameOf } from '../cast'
+import { avatarOf, memberOf, nameOf } from '../cast.ts'
 import { GREY } from '#app/ui/drawing/things'
 
 const text = pictureText.lists

@@ -7,8 +7,8 @@ import type { Tone } from '#app/ui/drawing/figures'
 import { arrow, box, COLOUR, group, label, line, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point, Size } from '#app/ui/drawing/marks'
 import { firstNodes, MOTH } from '#app/lab/scriptedFaults'
-import { memberOf, toggled } from '../cast'
-import type { Position } from '../story'
+import { memberOf, toggled } from '../cast.ts'
+import type { Position } from '../story.ts'
 import { coin, GREY, namedPortrait, person } from '#app/ui/drawing/things'
 
 const text = pictureText.merkle

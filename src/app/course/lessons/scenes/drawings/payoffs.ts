@@ -4,7 +4,7 @@ import { EMPTY, solid, tag } from '#app/ui/drawing/figures'
 import { bar, COLOUR, label, line, MIDDLE, moved, note, WIDTH } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { MOTH } from '#app/lab/scriptedFaults'
-import { colourOf } from '../cast'
+import { colourOf } from '../cast.ts'
 
 const text = pictureText.payoffs
 

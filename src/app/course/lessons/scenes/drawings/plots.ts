@@ -20,7 +20,7 @@ import {
 } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { firstNodes, WREN } from '#app/lab/scriptedFaults'
-import { avatarOf, colourOf, memberOf, nameOf } from '../cast'
+import { avatarOf, colourOf, memberOf, nameOf } from '../cast.ts'
 import { CYLINDER, namedPortrait } from '#app/ui/drawing/things'
 
 const text = pictureText.plots

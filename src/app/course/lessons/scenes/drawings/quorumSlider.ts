@@ -5,9 +5,9 @@ import { block, CARD, forkTag, portrait, RIVAL_COLOURS, seats, tag, tinted } fro
 import { box, COLOUR, faded, label, line, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point, Size } from '#app/ui/drawing/marks'
 import { firstNodes } from '#app/lab/scriptedFaults'
-import { avatarOf, memberOf } from '../cast'
-import type { Position } from '../story'
-import { threeGroupsAndOne, verdict } from './faults'
+import { avatarOf, memberOf } from '../cast.ts'
+import type { Position } from '../story.ts'
+import { threeGroupsAndOne, verdict } from './faults.ts'
 import { GREY } from '#app/ui/drawing/things'
 
 const text = pictureText.quorumSlider

@@ -7,9 +7,9 @@ import type { Member } from '#app/ui/drawing/figures'
 import { arrow, box, COLOUR, disc, group, label, MIDDLE, moved, note, placeInGrid, WIDTH } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { WREN } from '#app/lab/scriptedFaults'
-import { memberOf, nameOf, quorumOf } from '../cast'
-import type { Position } from '../story'
-import { forkOrNot } from './sides'
+import { memberOf, nameOf, quorumOf } from '../cast.ts'
+import type { Position } from '../story.ts'
+import { forkOrNot } from './sides.ts'
 import { namedPortrait } from '#app/ui/drawing/things'
 
 const text = pictureText.quorums

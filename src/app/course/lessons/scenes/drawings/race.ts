@@ -5,7 +5,7 @@ import { block, EMPTY, member, stopwatch, tag } from '#app/ui/drawing/figures'
 import { between, COLOUR, label, line, moved, note } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { OTTER } from '#app/lab/scriptedFaults'
-import { colourOf, memberOf } from '../cast'
+import { colourOf, memberOf } from '../cast.ts'
 import { GREY, ticket } from '#app/ui/drawing/things'
 
 const text = pictureText.lottery

@@ -17,8 +17,8 @@ import {
 } from '#app/ui/drawing/marks'
 import type { Marks, Paint, Point } from '#app/ui/drawing/marks'
 import { FERN, firstNodes, MOTH, WREN } from '#app/lab/scriptedFaults'
-import { avatarOf, colourOf, memberOf, nameOf, quorumOf } from '../cast'
-import { tallyOf } from './seating'
+import { avatarOf, colourOf, memberOf, nameOf, quorumOf } from '../cast.ts'
+import { tallyOf } from './seating.ts'
 import { coin, GREY, magnifier } from '#app/ui/drawing/things'
 
 const text = pictureText.rewards

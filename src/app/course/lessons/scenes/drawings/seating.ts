@@ -1,6 +1,6 @@
 /** Seats the nodes of a simulated run. */
 import type { Tally } from '#app/ui/drawing/figures'
-import { avatarOf } from '../cast'
+import { avatarOf } from '../cast.ts'
 
 export const tallyOf = (colour: string, voters: readonly number[], needed: number): Tally => ({
   colour,

@@ -18,7 +18,7 @@ import {
 } from '#app/ui/drawing/marks'
 import type { Marks, Point, Size } from '#app/ui/drawing/marks'
 import { firstNodes } from '#app/lab/scriptedFaults'
-import { colourOf, memberOf } from '../cast'
+import { colourOf, memberOf } from '../cast.ts'
 import { namedPortrait } from '#app/ui/drawing/things'
 
 const text = pictureText.lottery

@@ -5,9 +5,9 @@ import { block, forkTag, member, portrait, RIVAL_COLOURS, seats, tag, tear } fro
 import { group, label, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { FERN, firstNodes, MOTH } from '#app/lab/scriptedFaults'
-import { memberOf, nameOf, quorumOf, toggled } from '../cast'
-import type { BlockLook, Position } from '../story'
-import { tallyOf } from './seating'
+import { memberOf, nameOf, quorumOf, toggled } from '../cast.ts'
+import type { BlockLook, Position } from '../story.ts'
+import { tallyOf } from './seating.ts'
 
 const text = pictureText.sides
 

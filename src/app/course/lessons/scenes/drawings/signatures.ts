@@ -18,8 +18,8 @@ import type { SignedMessage } from '#app/ui/drawing/figures'
 import { between, box, COLOUR, face, group, label, line, MIDDLE, moved, note, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { firstNodes, QUARTZ } from '#app/lab/scriptedFaults'
-import { avatarOf, colourOf, memberOf, nameOf } from '../cast'
-import { FAULTY_HEIGHT } from '../round'
+import { avatarOf, colourOf, memberOf, nameOf } from '../cast.ts'
+import { FAULTY_HEIGHT } from '../round.ts'
 import { key } from '#app/ui/drawing/things'
 
 const text = pictureText.signatures

@@ -18,7 +18,7 @@ import {
 import type { Marks, Point, Size } from '#app/ui/drawing/marks'
 import type { FinalBlock } from '#app/lab/finalBlocks'
 import { FERN, MOTH, OTTER, QUARTZ, WREN } from '#app/lab/scriptedFaults'
-import { colourOf, memberOf, nameOf, TIMEOUT_MS } from '../cast'
+import { colourOf, memberOf, nameOf, TIMEOUT_MS } from '../cast.ts'
 import { GREY } from '#app/ui/drawing/things'
 
 const text = pictureText.silence

@@ -16,7 +16,7 @@ import {
 } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { firstNodes, MOTH } from '#app/lab/scriptedFaults'
-import { avatarOf, colourOf, memberOf } from '../cast'
+import { avatarOf, colourOf, memberOf } from '../cast.ts'
 import { namedPortrait, ticket } from '#app/ui/drawing/things'
 
 const text = pictureText.lottery

@@ -18,10 +18,10 @@ import {
 } from '#app/ui/drawing/marks'
 import type { Marks, Point } from '#app/ui/drawing/marks'
 import { firstNodes } from '#app/lab/scriptedFaults'
-import { memberOf, quorumOf } from '../cast'
-import type { BlockLook } from '../story'
-import { tallyOf } from './seating'
-import { forkOrNot } from './sides'
+import { memberOf, quorumOf } from '../cast.ts'
+import type { BlockLook } from '../story.ts'
+import { tallyOf } from './seating.ts'
+import { forkOrNot } from './sides.ts'
 
 const text = pictureText.voteTable
 

@@ -6,7 +6,7 @@ import type { Tone } from '#app/ui/drawing/figures'
 import { bar, COLOUR, label, moved, note, placeInGrid } from '#app/ui/drawing/marks'
 import type { Marks, Point, Size } from '#app/ui/drawing/marks'
 import { firstNodes } from '#app/lab/scriptedFaults'
-import { avatarOf, colourOf, memberOf, TIMEOUT_MS } from '../cast'
+import { avatarOf, colourOf, memberOf, TIMEOUT_MS } from '../cast.ts'
 import { GREY, ticket } from '#app/ui/drawing/things'
 
 const text = pictureText.waiting
