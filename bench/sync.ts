@@ -41,15 +41,14 @@ type Reply = { [N in ReplyName]: { name: N; value: MessageOf<N>['value'] } }[Rep
 
 /** Serves the state at the end of the chain, padded with the given number of agents. */
 class SnapshotServer {
+  readonly chain: LightChain
   readonly state: WorldState
   readonly #manifest
   readonly #chunksByRoot: ReadonlyMap<string, ChunkRef>
   readonly #snapshot
 
-  constructor(
-    readonly chain: LightChain,
-    agents: number
-  ) {
+  constructor(chain: LightChain, agents: number) {
+    this.chain = chain
     const edit = chain.state.edit()
     for (let i = 0; i < agents; i++)
       edit.append(newAgent(taggedHash('bench-agent', u32le(i)), nameToBytes(`Agent ${i}`), 100_000n, 1))

@@ -12,14 +12,17 @@ const OPEN_TIMEOUT_MS = 60_000
 const WINDOW = { width: 1280, height: 887 }
 
 export class Windows {
+  readonly profile: ProfileBrowser
+  readonly browser: Browser
+  /** A DevTools protocol session for the whole browser, rather than for one page. */
+  readonly cdp: CDPSession
   readonly #targets: string[] = []
 
-  private constructor(
-    readonly profile: ProfileBrowser,
-    readonly browser: Browser,
-    /** A DevTools protocol session for the whole browser, rather than for one page. */
-    readonly cdp: CDPSession
-  ) {}
+  private constructor(profile: ProfileBrowser, browser: Browser, cdp: CDPSession) {
+    this.profile = profile
+    this.browser = browser
+    this.cdp = cdp
+  }
 
   static async open(): Promise<Windows> {
     const profile = await ProfileBrowser.create()

@@ -59,13 +59,15 @@ interface BlockSummary {
 
 /** A server that records its inputs, and several background tabs. */
 class Room {
+  readonly server: RunningServer
+  private readonly folder: string
   readonly pages: Page[] = []
   #contexts: BrowserContext[] = []
 
-  private constructor(
-    readonly server: RunningServer,
-    private readonly folder: string
-  ) {}
+  private constructor(server: RunningServer, folder: string) {
+    this.server = server
+    this.folder = folder
+  }
 
   get recordingPath(): string {
     return join(this.folder, RECORDING_FILE)

@@ -47,6 +47,7 @@ const MAX_BLOCKS = 254
  * passed to the store.
  */
 export class Recorder {
+  readonly room: Room
   readonly #events: TraceEvent[] = []
   readonly #blocks: Block[] = []
   /** Block numbers by hash. */
@@ -61,7 +62,8 @@ export class Recorder {
   readonly #keys: string[]
   readonly #initialSet: NodeSet
 
-  constructor(readonly room: Room) {
+  constructor(room: Room) {
+    this.room = room
     const { sim, observer } = room
     const { final } = room.core(AUTHORITY).tree
     this.#keys = sim.nodes.map(({ signer }) => toHex(signer.publicKey))

@@ -11,13 +11,12 @@ const textsOf = async (locator: Locator): Promise<string[]> => (await locator.al
 const textOf = async (locator: Locator): Promise<string> => (await textsOf(locator)).join(' ')
 
 export class ClassMirror {
+  private readonly phone: Page
   readonly wall: Locator
   readonly panel: Locator
 
-  constructor(
-    projector: Page,
-    private readonly phone: Page
-  ) {
+  constructor(projector: Page, phone: Page) {
+    this.phone = phone
     this.wall = projector.locator('.projector')
     this.panel = phone.getByRole('region', { name: 'Class', exact: true })
   }

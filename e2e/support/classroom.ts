@@ -51,15 +51,19 @@ interface TeachersReply {
 const hasTouchScreen = (page: Page) => page.evaluate(() => matchMedia('(pointer: coarse)').matches)
 
 export class Classroom {
+  readonly server: RunningServer
+  readonly address: string
+  readonly projector: Page
+  teacher: Page
   readonly students: Page[] = []
   readonly #contexts: BrowserContext[] = []
 
-  private constructor(
-    readonly server: RunningServer,
-    readonly address: string,
-    readonly projector: Page,
-    public teacher: Page
-  ) {}
+  private constructor(server: RunningServer, address: string, projector: Page, teacher: Page) {
+    this.server = server
+    this.address = address
+    this.projector = projector
+    this.teacher = teacher
+  }
 
   static async open(server: RunningServer): Promise<Classroom> {
     const address = await teacherUrlOf(server)

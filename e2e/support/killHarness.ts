@@ -88,6 +88,11 @@ const EMPTY_STATS: KillStats = {
 }
 
 export class KillHarness {
+  private server: RunningServer
+  private readonly profile: ProfileBrowser
+  private context: BrowserContext
+  /** A seeded random source that chooses when to kill and which tab. */
+  private readonly random: () => number
   readonly #finals = new Map<number, string>()
   #agents: string[] = []
   #pages: Page[] = []
@@ -95,13 +100,12 @@ export class KillHarness {
   /** The height of the newest state snapshot that any tab has stored. */
   #snapshotHeight = 0
 
-  private constructor(
-    private server: RunningServer,
-    private readonly profile: ProfileBrowser,
-    private context: BrowserContext,
-    /** A seeded random source that chooses when to kill and which tab. */
-    private readonly random: () => number
-  ) {}
+  private constructor(server: RunningServer, profile: ProfileBrowser, context: BrowserContext, random: () => number) {
+    this.server = server
+    this.profile = profile
+    this.context = context
+    this.random = random
+  }
 
   /**
    * Starts a server and three tabs of one browser, and waits until all four are validators.

@@ -42,7 +42,11 @@ export interface Controls {
 }
 
 class KeyboardControls implements Controls {
-  constructor(readonly page: Page) {}
+  readonly page: Page
+
+  constructor(page: Page) {
+    this.page = page
+  }
 
   async #tabTo(goal: Locator): Promise<void> {
     for (let tabs = 0; tabs < MAX_TAB_PRESSES; tabs++) {
@@ -97,7 +101,11 @@ class KeyboardControls implements Controls {
 }
 
 class TouchControls implements Controls {
-  constructor(readonly page: Page) {}
+  readonly page: Page
+
+  constructor(page: Page) {
+    this.page = page
+  }
 
   async press(name: string | RegExp, role: 'button' | 'link' | 'radio' = 'button'): Promise<void> {
     const goal = findEnabled(this.page, role, name)

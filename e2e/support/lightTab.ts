@@ -82,13 +82,18 @@ const measuringScript = (height: number): string => `{
 
 /** An emulated phone that starts with empty storage. */
 export class LightTab {
-  private constructor(
-    readonly page: Page,
-    private readonly meter: WireMeter,
-    private readonly height: number,
-    /** Closes the tab and deletes its stored data. */
-    readonly close: () => Promise<void>
-  ) {}
+  readonly page: Page
+  private readonly meter: WireMeter
+  private readonly height: number
+  /** Closes the tab and deletes its stored data. */
+  readonly close: () => Promise<void>
+
+  private constructor(page: Page, meter: WireMeter, height: number, close: () => Promise<void>) {
+    this.page = page
+    this.meter = meter
+    this.height = height
+    this.close = close
+  }
 
   /**
    * Opens the tab in its own browser with an on-disk profile, like a real phone.

@@ -14,10 +14,13 @@ import { waitFor } from './wait.ts'
 const LAUNCH_TIMEOUT_MS = 60_000
 
 export class ProfileBrowser {
+  readonly directory: string
   #child: ChildProcess | null = null
   #browser: Browser | null = null
 
-  private constructor(readonly directory: string) {}
+  private constructor(directory: string) {
+    this.directory = directory
+  }
 
   static async create(): Promise<ProfileBrowser> {
     return new ProfileBrowser(await mkdtemp(join(tmpdir(), 'quorumble-profile-')))

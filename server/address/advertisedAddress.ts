@@ -50,6 +50,8 @@ export interface Advertised extends Pick<ClassAddress, 'kind' | 'source' | 'offl
 }
 
 export class AdvertisedAddress {
+  private readonly options: AddressOptions
+  private readonly system: SystemNetwork
   #port: number
   #adapters: Adapters = {}
   #routing = NO_ROUTING
@@ -66,10 +68,9 @@ export class AdvertisedAddress {
   #reported = ''
   #listener: ((advertised: Advertised) => void) | null = null
 
-  constructor(
-    private readonly options: AddressOptions,
-    private readonly system: SystemNetwork = { adapters: listAdapters, routing: readRouting }
-  ) {
+  constructor(options: AddressOptions, system: SystemNetwork = { adapters: listAdapters, routing: readRouting }) {
+    this.options = options
+    this.system = system
     this.#port = options.port
     this.#addresses = hostAddresses(options.host, {}, NO_ROUTING)
     this.#automatic = this.#addresses[0]!

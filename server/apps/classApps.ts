@@ -21,13 +21,15 @@ type Acceptance = Extract<AppCommand, { kind: 'accept' | 'show' }>
 type Room = Pick<Status, 'networkId' | 'room'>
 
 export class ClassAppCommands {
+  private readonly hosted: HostedApps
+  private readonly nameOf?: NameOf
   readonly #handled = new HandledRequests<ApiFailure | null>()
 
   /** @param nameOf returns an author's typed name, which is not stored with a file */
-  constructor(
-    private readonly hosted: HostedApps,
-    private readonly nameOf?: NameOf
-  ) {}
+  constructor(hosted: HostedApps, nameOf?: NameOf) {
+    this.hosted = hosted
+    this.nameOf = nameOf
+  }
 
   async offer(file: AppFile, student: Author, room: Room): Promise<ApiResult<ClassApps>> {
     const isReplaced = ({ authorKey }: HostedApp): boolean => authorKey === student.publicKey

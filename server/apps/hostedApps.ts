@@ -81,13 +81,16 @@ const byFileName = ({ fileName: a }: HostedApp, { fileName: b }: HostedApp): num
   a.length - b.length || (a < b ? -1 : 1)
 
 export class HostedApps {
+  private readonly dataDirectory: string
   #record = NO_APPS
   #offers: Offer[] = []
   #reportedFailure: string | null = null
   /** Resolves when the latest change has ended. It never rejects. */
   settled: Promise<unknown> = Promise.resolve()
 
-  constructor(private readonly dataDirectory: string) {}
+  constructor(dataDirectory: string) {
+    this.dataDirectory = dataDirectory
+  }
 
   /** The caller must have locked the data folder. */
   load(): void {

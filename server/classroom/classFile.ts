@@ -16,13 +16,16 @@ const FILE_NAMES: Record<ClassDocument, DataFileName> = {
 }
 
 export class ClassFile implements ClassStorage {
+  private readonly dataDirectory: string
   failure: string | undefined
   readonly write = createClassRecordWriter(
     (document, text) => writeDataFile(this.dataDirectory, FILE_NAMES[document], text),
     error => this.#report(error)
   )
 
-  constructor(private readonly dataDirectory: string) {}
+  constructor(dataDirectory: string) {
+    this.dataDirectory = dataDirectory
+  }
 
   /**
    * @returns null if there is no saved class

@@ -43,9 +43,11 @@ export type ClassServiceInit = Pick<
 }
 
 export class ClassService {
+  private readonly init: ClassServiceInit
   readonly #host: ClassHost
 
-  constructor(private readonly init: ClassServiceInit) {
+  constructor(init: ClassServiceInit) {
+    this.init = init
     this.#host = new ClassHost({
       ...init,
       address: () => init.address.seenFrom('').address,

@@ -15,13 +15,16 @@ const [STUDENTS, LESSONS, QUESTIONS] = [30, 10, 3]
 const OPTIONS = ['red', 'green', 'blue']
 
 class Term {
+  private readonly numbers: number[]
   readonly room = new HostedClass()
   /** `keys` has a key for each of a student's devices, and the first is in use. */
   readonly students = Array.from({ length: STUDENTS }, (_, i) => ({ name: `Pupil${i}x`, keys: [], taps: [] }))
   readonly happened = { kills: 0, cookies: 0, approvals: 0, returns: 0, withdrawals: 0, removals: 0 }
   #lastKey = 1
 
-  constructor(private readonly numbers: number[]) {}
+  constructor(numbers: number[]) {
+    this.numbers = numbers
+  }
 
   draw = (below: number): number => this.numbers.pop() % below
 

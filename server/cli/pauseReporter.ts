@@ -5,12 +5,15 @@ import { awaitedIn, pauseAdvice } from './pauseAdvice.ts'
 import type { Awaited } from './pauseAdvice.ts'
 
 export class PauseReporter {
+  readonly server: { hasJoined: boolean }
   /** The pause that was last reported, until the room resumes. */
   #reported: { finalHeight: number; awaited: Awaited } | null = null
   #hasAskedForUpgrade = false
   #hasReportedCatchUp = false
 
-  constructor(readonly server: { hasJoined: boolean }) {}
+  constructor(server: { hasJoined: boolean }) {
+    this.server = server
+  }
 
   /** @returns the lines to print, which are none if nothing has changed */
   update(status: Status): string[] {

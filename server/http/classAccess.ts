@@ -30,11 +30,13 @@ export interface ClassAccessInit {
 }
 
 export class ClassAccess {
+  private readonly init: ClassAccessInit
   readonly #hosts: ReadonlySet<string>
   readonly #teacherHosts = new Set<string>()
   readonly #loggedHosts = new Set<string>()
 
-  constructor(private readonly init: ClassAccessInit) {
+  constructor(init: ClassAccessInit) {
+    this.init = init
     this.#hosts = new Set(init.hosts.map(canonicalName))
   }
 

@@ -38,9 +38,12 @@ export interface EventStream {
 }
 
 export class EventStreams {
+  private readonly limit: number
   #open = 0
 
-  constructor(private readonly limit: number) {}
+  constructor(limit: number) {
+    this.limit = limit
+  }
 
   get isFull(): boolean {
     return this.#open >= this.limit

@@ -71,6 +71,7 @@ export interface FrontServerInit {
 }
 
 export class FrontServer {
+  private readonly init: FrontServerInit
   private readonly server: Server
   private readonly sockets = new Set<Duplex>()
   /** The sockets that have not been handed to the relay, least recently used first. */
@@ -81,7 +82,8 @@ export class FrontServer {
   private readonly latestResponses = new WeakMap<Socket, ServerResponse>()
   private readonly maxConnections: number
 
-  constructor(private readonly init: FrontServerInit) {
+  constructor(init: FrontServerInit) {
+    this.init = init
     this.maxConnections = init.maxConnections ?? Math.min(MAX_CONNECTIONS, socketBudget())
     this.server = createServer({
       maxHeaderSize: MAX_HEADER_BYTES,

@@ -60,6 +60,8 @@ export const RELAY_LIMITS: RelayLimits = {
 const PATHS = new Set(['/', '/relay'])
 
 export class RelayGate {
+  private readonly relay: () => AcceptWebSocket | null
+  private readonly limits: RelayLimits
   private readonly sockets = new Set<Socket>()
   private readonly perAddress = new Map<string, number>()
   private readonly browserSockets = new Set<Duplex>()
@@ -69,10 +71,10 @@ export class RelayGate {
   private closed = false
 
   /** @param relay returns the relay's upgrade handler, or null while the relay is not running */
-  constructor(
-    private readonly relay: () => AcceptWebSocket | null,
-    private readonly limits: RelayLimits = RELAY_LIMITS
-  ) {}
+  constructor(relay: () => AcceptWebSocket | null, limits: RelayLimits = RELAY_LIMITS) {
+    this.relay = relay
+    this.limits = limits
+  }
 
   /** The number of open sockets. */
   get size(): number {

@@ -30,15 +30,17 @@ const Hint = v.variant('status', [
 ])
 
 export class ForgottenTransactions {
+  private readonly node: Pick<LightRuntime, 'networkId' | 'status' | 'finalBlocksFrom'>
+  private readonly join: JoinOptions['join']
   /** The blocks that were fetched last, because a program tends to ask for its transactions in order. */
   #blocks: readonly Block[] = []
   /** Fetches run one at a time, so that each can serve the look-ups behind it. */
   #lastFetch: Promise<Block | undefined> = Promise.resolve(undefined)
 
-  constructor(
-    private readonly node: Pick<LightRuntime, 'networkId' | 'status' | 'finalBlocksFrom'>,
-    private readonly join: JoinOptions['join']
-  ) {}
+  constructor(node: Pick<LightRuntime, 'networkId' | 'status' | 'finalBlocksFrom'>, join: JoinOptions['join']) {
+    this.node = node
+    this.join = join
+  }
 
   /** @returns null if no server has such a transaction of this node's key */
   async find(id: string): Promise<ApiResult<TransactionStatus> | null> {

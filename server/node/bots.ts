@@ -47,6 +47,7 @@ interface ServerBotsInit {
 }
 
 export class ServerBots {
+  private readonly init: ServerBotsInit
   readonly #agents = new AgentLookup<AgentView>()
   /** The node that was removed last. It may still be in the validator set. */
   #lastRemoved: Hex | null = null
@@ -55,7 +56,9 @@ export class ServerBots {
   #visitedAt = 0
   readonly #timer = setInterval(() => this.#watch(), WATCH_MS)
 
-  constructor(private readonly init: ServerBotsInit) {}
+  constructor(init: ServerBotsInit) {
+    this.init = init
+  }
 
   /** Whether the room's rules and this server's recovery mode allow practice nodes. */
   get isAvailable(): boolean {

@@ -6,11 +6,14 @@ export const isStorageFailing = ({ storage }: Status): boolean =>
   storage?.state === 'full' || storage?.state === 'failing'
 
 export class StorageReporter {
+  readonly folder: string
   readonly #lowSpace = new LowSpaceWatch()
   #reportedFailure: string | null = null
 
   /** @param folder the data folder, which tells the operator which disk is meant */
-  constructor(readonly folder: string) {}
+  constructor(folder: string) {
+    this.folder = folder
+  }
 
   /**
    * @param failure the store's own description of its latest failed write

@@ -13,12 +13,15 @@ const FEW_GRANTS = 1000
 const NEW_ROOM = '--new-network sets the room aside and starts one with a full treasury.'
 
 export class TreasuryReporter {
+  readonly awaitsRuleChange: (status: Status) => boolean
   /** The highest urgency that has been reported since the treasury was last sufficient. */
   #reported = 0
   #hasStarted = false
 
   /** @param awaitsRuleChange returns whether the room has yet to adopt the `--family` of this start */
-  constructor(readonly awaitsRuleChange: (status: Status) => boolean) {}
+  constructor(awaitsRuleChange: (status: Status) => boolean) {
+    this.awaitsRuleChange = awaitsRuleChange
+  }
 
   /** @returns the lines to print, which are none unless the outlook has become worse */
   update(status: Status): string[] {

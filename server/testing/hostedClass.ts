@@ -20,6 +20,7 @@ export const keyOf = (student: number): Hex => toHex(signerAt(student).publicKey
 
 /** Keeps a class's documents as text. `beforeWrite` can delay a write, or fail it. */
 export class MemoryClassFile {
+  readonly texts: Partial<Record<ClassDocument, string>>
   failure: string | undefined
   writes = 0
   beforeWrite = async (): Promise<unknown> => undefined
@@ -32,7 +33,9 @@ export class MemoryClassFile {
     error => (this.failure = error?.message)
   )
 
-  constructor(readonly texts: Partial<Record<ClassDocument, string>> = {}) {}
+  constructor(texts: Partial<Record<ClassDocument, string>> = {}) {
+    this.texts = texts
+  }
 
   #parsed<T>(name: ClassDocument, parse: (text: string) => Result<T>): T | null {
     const text = this.texts[name]
@@ -47,6 +50,7 @@ export class MemoryClassFile {
 }
 
 export class HostedClass {
+  private readonly overrides: Partial<ClassInit>
   node = new FakeNode() as unknown as ServerNode
   now = 1_000_000
   file = new MemoryClassFile()
@@ -57,7 +61,8 @@ export class HostedClass {
   #onPoll = (): void => undefined
 
   /** @param overrides replace parts of the host's `ClassInit` */
-  constructor(private readonly overrides: Partial<ClassInit> = {}) {
+  constructor(overrides: Partial<ClassInit> = {}) {
+    this.overrides = overrides
     this.restart()
   }
 

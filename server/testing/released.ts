@@ -20,11 +20,14 @@ export function scratchFolder(): string {
 
 /** The files of one release. */
 class Samples {
+  readonly release: string
+  private readonly writtenAt: number
+
   /** @param writtenAt a time a few minutes after the release wrote its last file */
-  constructor(
-    readonly release: string,
-    private readonly writtenAt: number
-  ) {}
+  constructor(release: string, writtenAt: number) {
+    this.release = release
+    this.writtenAt = writtenAt
+  }
 
   path(name: string): string {
     return fileURLToPath(new URL(`../../vectors/released/${this.release}/${name}`, import.meta.url))

@@ -78,6 +78,9 @@ interface Slot {
 const withId = (transaction: Transaction): Signed => ({ transaction, id: cachedHex(transactionId(transaction)) })
 
 export class AccountSender {
+  readonly signer: Signer
+  readonly cluster: Cluster
+  readonly busy: Set<AccountSender>
   /** The jobs that have no nonce yet, oldest first. */
   readonly #queue = new Set<Job>()
   /** By nonce, in ascending order and without gaps. */
@@ -87,11 +90,11 @@ export class AccountSender {
   #lastSentAt = -Infinity
 
   /** @param busy the accounts of this testnet that have queued or pending transactions */
-  constructor(
-    readonly signer: Signer,
-    readonly cluster: Cluster,
-    readonly busy: Set<AccountSender>
-  ) {}
+  constructor(signer: Signer, cluster: Cluster, busy: Set<AccountSender>) {
+    this.signer = signer
+    this.cluster = cluster
+    this.busy = busy
+  }
 
   enqueue(job: Job): void {
     this.#queue.add(job)

@@ -17,6 +17,9 @@ import type { AttachOptions } from './types.ts'
 const MAX_ATTACHED_NODES = 16
 
 export class AttachedNodes {
+  readonly url: string
+  readonly clock: Clock
+  readonly apps: AppCopies
   /** The nodes that are starting or running. */
   readonly #nodes = new Set<Promise<RunningNode>>()
   #isStopped = false
@@ -25,11 +28,11 @@ export class AttachedNodes {
    * @param clock the validators' clock. It falls behind on a busy machine, and a node on the system's
    *   clock would then think that it had missed all its turns.
    */
-  constructor(
-    readonly url: string,
-    readonly clock: Clock,
-    readonly apps: AppCopies
-  ) {}
+  constructor(url: string, clock: Clock, apps: AppCopies) {
+    this.url = url
+    this.clock = clock
+    this.apps = apps
+  }
 
   async attach(options: AttachOptions): Promise<RunningNode> {
     if (this.#isStopped) throw stoppedError()

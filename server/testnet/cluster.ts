@@ -16,6 +16,8 @@ import { Validator } from './validator.ts'
 import type { ValidatorHost } from './validator.ts'
 
 export class Cluster {
+  readonly plan: ChainPlan
+  readonly gateway: Gateway
   readonly validators: readonly Validator[]
   readonly chain = new FinalChain()
   /** Verifies batches of signatures for all nodes. It starts only under load. */
@@ -34,11 +36,9 @@ export class Cluster {
   #sides: readonly number[] = []
   #relayFailure: Error | null = null
 
-  constructor(
-    readonly plan: ChainPlan,
-    options: Pick<ValidatorHost, 'data' | 'log'>,
-    readonly gateway: Gateway
-  ) {
+  constructor(plan: ChainPlan, options: Pick<ValidatorHost, 'data' | 'log'>, gateway: Gateway) {
+    this.plan = plan
+    this.gateway = gateway
     const fast = createNodeFastVerifier()
     const host: ValidatorHost = {
       plan,

@@ -27,16 +27,17 @@ interface Timeout {
 }
 
 export class Submitter {
+  readonly cluster: Cluster
+  readonly waiters: Waiters
   readonly accounts: readonly TestnetAccount[]
   /** By public key. */
   readonly #senders = new Map<string, AccountSender>()
   readonly #busy = new Set<AccountSender>()
   readonly #timer = setInterval(() => this.#resend(), RESEND_INTERVAL_MS)
 
-  constructor(
-    readonly cluster: Cluster,
-    readonly waiters: Waiters
-  ) {
+  constructor(cluster: Cluster, waiters: Waiters) {
+    this.cluster = cluster
+    this.waiters = waiters
     const { settings, networkId } = cluster.plan
     this.accounts = Array.from({ length: settings.accounts }, (_, index) => {
       const identity = accountIdentity(settings.seed, index)

@@ -5,13 +5,12 @@ import type { TestnetFailure } from './types.ts'
 
 /** An expected failure. It is a `StartError`, so the command prints it without a stack trace. */
 export class TestnetError extends StartError implements TestnetFailure {
+  readonly code: FailureCode
   override readonly name = 'TestnetError'
 
-  constructor(
-    readonly code: FailureCode,
-    message: string
-  ) {
+  constructor(code: FailureCode, message: string) {
     super(message)
+    this.code = code
   }
 }
 

@@ -64,6 +64,8 @@ export interface ValidatorHost {
 }
 
 export class Validator {
+  readonly index: number
+  readonly host: ValidatorHost
   readonly identity: Identity
   readonly publicKey: string
   readonly peerId: string
@@ -76,10 +78,9 @@ export class Validator {
   /** Serialises starts and crashes. It never rejects. */
   #changing: Promise<void> = Promise.resolve()
 
-  constructor(
-    readonly index: number,
-    readonly host: ValidatorHost
-  ) {
+  constructor(index: number, host: ValidatorHost) {
+    this.index = index
+    this.host = host
     this.identity = validatorIdentity(host.plan.settings.seed, index)
     this.#signer = createSigner(this.identity.secretKey, nodeFastSign)
     this.publicKey = toHex(this.#signer.publicKey)

@@ -38,6 +38,7 @@ function sumOf(earlier: Support | undefined, later: Support): Support {
 const keysOf = ({ publicKey, otherKeys = [] }: NamedMember): Hex[] => [publicKey, ...otherKeys]
 
 export class CampaignLog {
+  readonly studentOf: (publicKey: Hex) => Hex | undefined
   #draw: TicketDraw
   #blocks = 0
   #lentBlocks = 0
@@ -45,10 +46,8 @@ export class CampaignLog {
   readonly #support = new Map<Hex, Support>()
   #favourite: Support | null = null
 
-  constructor(
-    draw: TicketDraw,
-    readonly studentOf: (publicKey: Hex) => Hex | undefined
-  ) {
+  constructor(draw: TicketDraw, studentOf: (publicKey: Hex) => Hex | undefined) {
+    this.studentOf = studentOf
     this.#draw = draw
   }
 

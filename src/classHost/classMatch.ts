@@ -36,17 +36,16 @@ const FULL = fail('match-full', `a match has at most ${MAX_ENTRANTS} entries, so
 type Request<Kind> = Extract<MatchRequest, { kind: Kind }>
 
 export class ClassMatch {
+  private readonly roster: Roster
+  private readonly randomInt: (below: number) => number
   #state: SavedClassMatch
   #serial: number
   #percent = 0
 
   /** @param now starts the serial numbers, so that a restarted host never reuses one */
-  constructor(
-    private readonly roster: Roster,
-    private readonly randomInt: (below: number) => number,
-    now: number,
-    saved?: SavedClassMatch | null
-  ) {
+  constructor(roster: Roster, randomInt: (below: number) => number, now: number, saved?: SavedClassMatch | null) {
+    this.roster = roster
+    this.randomInt = randomInt
     this.#state = saved ?? NO_MATCH
     this.#serial = now
     for (const { author } of this.#state.entries) if ('key' in author) roster.keepForResults(author.key)

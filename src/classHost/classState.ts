@@ -81,6 +81,8 @@ interface Plan extends ExperimentPlan {
 }
 
 export class ClassState {
+  snapshot: RoomSnapshot
+  readonly randomInt: (below: number) => number
   readonly roster: Roster
   readonly returns: ReturnRequests
   readonly questions: LessonQuestions
@@ -121,12 +123,14 @@ export class ClassState {
    *   asleep until they report again.
    */
   constructor(
-    public snapshot: RoomSnapshot,
-    readonly randomInt: (below: number) => number,
+    snapshot: RoomSnapshot,
+    randomInt: (below: number) => number,
     now: number,
     saved: SavedClass | null = null,
     openMatch?: (roster: Roster) => ClassMatch | undefined
   ) {
+    this.snapshot = snapshot
+    this.randomInt = randomInt
     this.#boardSerial = this.#commandSerial = now
     this.roster = new Roster(now, saved)
     this.returns = new ReturnRequests(this.roster, saved?.requests)

@@ -77,6 +77,8 @@ export interface Attendance {
 }
 
 export class ExperimentRun {
+  readonly attendance: Attendance
+  readonly since: number
   readonly name: ExperimentName
   readonly partition: PartitionLog | null
   readonly campaign: CampaignLog | null
@@ -122,9 +124,11 @@ export class ExperimentRun {
     { name, targets, present, serverSide, obstacle }: ExperimentPlan,
     room: RoomSnapshot,
     chain: FinalBlockLog,
-    readonly attendance: Attendance,
-    readonly since: number
+    attendance: Attendance,
+    since: number
   ) {
+    this.attendance = attendance
+    this.since = since
     this.name = name
     this.#stretch = stretchOf(room)
     this.#room = room

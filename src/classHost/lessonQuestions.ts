@@ -38,6 +38,8 @@ interface CurrentQuestion {
 type SavedQuestions = Pick<SavedClass, 'question' | 'history' | 'withdrawn'>
 
 export class LessonQuestions {
+  private readonly roster: Roster
+  private readonly experiment: () => ExperimentName | undefined
   readonly #byId = new Map<number, Question>()
   #current: CurrentQuestion | null = null
   #lastId: number
@@ -48,12 +50,9 @@ export class LessonQuestions {
    * @param experiment returns the experiment that is running, or whose result is on the screens
    * @param now starts the questions' ids, so that a restarted host never reuses one
    */
-  constructor(
-    private readonly roster: Roster,
-    private readonly experiment: () => ExperimentName | undefined,
-    now: number,
-    saved: SavedClass | null
-  ) {
+  constructor(roster: Roster, experiment: () => ExperimentName | undefined, now: number, saved: SavedClass | null) {
+    this.roster = roster
+    this.experiment = experiment
     this.#lastId = now
     if (saved === null) return
     const history = saved.history ?? historyOfFirstRelease(saved)

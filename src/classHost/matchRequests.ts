@@ -23,10 +23,13 @@ const NOT_ALLOWED = fail('not-allowed', 'this page may not make that request abo
 export type MatchSender = 'teacher' | { key: Hex } | null
 
 export class MatchRequests {
+  private readonly match: ClassMatch
   readonly #fromStudents = new Uploads(MAX_HAND_IN_LENGTH, MAX_STUDENTS)
   readonly #fromTeacher = new Uploads(MAX_RESULTS_LENGTH, MAX_TEACHER_UPLOADS)
 
-  constructor(private readonly match: ClassMatch) {}
+  constructor(match: ClassMatch) {
+    this.match = match
+  }
 
   /**
    * @param nameOf returns the typed names that the sender may see

@@ -31,6 +31,9 @@ const MAX_FINAL_BLOCKS = 64
 type CertifiedBlock = Pick<VerifiedBlock, 'height' | 'hash' | 'proposer' | 'timestamp'> & { signers: readonly Hex[] }
 
 export class PartitionLog {
+  readonly room: RoomSnapshot
+  readonly chain: FinalBlockLog
+  readonly settledAt: number
   /** The students in each half, and the server if it is in one. */
   readonly members: Record<Side, Set<Hex>>
   /** The timestamp of the latest block that both halves finalised together during the partition. */
@@ -50,12 +53,10 @@ export class PartitionLog {
    * @param room the room when the partition began
    * @param settledAt blocks with a timestamp up to this time precede the partition
    */
-  constructor(
-    halves: Record<Side, readonly Hex[]>,
-    readonly room: RoomSnapshot,
-    readonly chain: FinalBlockLog,
-    readonly settledAt: number
-  ) {
+  constructor(halves: Record<Side, readonly Hex[]>, room: RoomSnapshot, chain: FinalBlockLog, settledAt: number) {
+    this.room = room
+    this.chain = chain
+    this.settledAt = settledAt
     this.members = { left: new Set(halves.left), right: new Set(halves.right) }
     this.#baseHeight = this.#sharedHeight = chain.height
   }

@@ -25,12 +25,11 @@ interface Request {
 }
 
 export class ReturnRequests {
+  private readonly roster: Roster
   readonly #byKey = new Map<Hex, Request>()
 
-  constructor(
-    private readonly roster: Roster,
-    saved: SavedClass['requests'] = []
-  ) {
+  constructor(roster: Roster, saved: SavedClass['requests'] = []) {
+    this.roster = roster
     for (const { deniedBy, name, publicKey, state } of saved)
       this.#byKey.set(publicKey, { name, isNamesake: isNamesakeOf(name), state, deniedBy: new Set(deniedBy) })
   }

@@ -4,16 +4,18 @@ import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 
 export class Uploads {
+  private readonly maxLength: number
+  private readonly maxSenders: number
   readonly #unfinished = new Map<string, { upload: string; pieces: number; text: string }>()
 
   /**
    * @param maxLength the most characters of one request
    * @param maxSenders beyond this many unfinished requests, the one that has waited longest is dropped
    */
-  constructor(
-    private readonly maxLength: number,
-    private readonly maxSenders: number
-  ) {}
+  constructor(maxLength: number, maxSenders: number) {
+    this.maxLength = maxLength
+    this.maxSenders = maxSenders
+  }
 
   /** @returns the whole request, or null if more pieces must follow */
   add(sender: string, { upload, index, total, text }: MatchMessage['match']): Result<string | null> {

@@ -3,11 +3,14 @@
  * time.
  */
 export class IndexedHeap<K, V> {
+  readonly compare: (a: V, b: V) => number
   readonly #nodes: { key: K; value: V }[] = []
   readonly #positions = new Map<K, number>()
 
   /** @param compare returns a negative number if `a` belongs closer to the top than `b` */
-  constructor(readonly compare: (a: V, b: V) => number) {}
+  constructor(compare: (a: V, b: V) => number) {
+    this.compare = compare
+  }
 
   get top(): V | undefined {
     return this.#nodes[0]?.value

@@ -11,11 +11,14 @@ function withOwnAgents(update: Update): Update {
 }
 
 export class NodeListeners<Run extends NodeFeed = NodeFeed> {
+  readonly reportError: (text: string) => void
   /** The node's latest run, which may have crashed. It is null before the first and after the last. */
   #run: Run | null = null
   readonly #onChange = new Set<() => void>()
 
-  constructor(readonly reportError: (text: string) => void) {}
+  constructor(reportError: (text: string) => void) {
+    this.reportError = reportError
+  }
 
   get run(): Run | null {
     return this.#run

@@ -28,13 +28,15 @@ interface Wait {
 }
 
 export class TransactionWaits<Run extends NodeFeed> {
+  private readonly listeners: NodeListeners<Run>
+  private readonly lookUp: (run: Run, id: string) => Promise<ApiResult<TransactionStatus>>
   readonly #waits = new Set<Wait>()
   #unsubscribe: (() => void) | null = null
 
-  constructor(
-    private readonly listeners: NodeListeners<Run>,
-    private readonly lookUp: (run: Run, id: string) => Promise<ApiResult<TransactionStatus>>
-  ) {}
+  constructor(listeners: NodeListeners<Run>, lookUp: (run: Run, id: string) => Promise<ApiResult<TransactionStatus>>) {
+    this.listeners = listeners
+    this.lookUp = lookUp
+  }
 
   async wait(id: string, options: NodeWaitOptions): Promise<ApiResult<FinalTransaction>> {
     let wait: Wait | undefined

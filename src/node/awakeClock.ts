@@ -7,6 +7,7 @@
  * regularly, and two readings that are too far apart, or out of order, mark an interruption.
  */
 export class AwakeClock {
+  maxGapMs: number
   #readAt: number | null = null
   #elapsedMs = 0
   /** The value of `#elapsedMs` at the end of the latest interruption. */
@@ -16,7 +17,9 @@ export class AwakeClock {
    * @param maxGapMs the longest time between two readings while the process runs normally. A longer
    *   gap counts as this long, so that timeouts still expire under throttled timers.
    */
-  constructor(public maxGapMs: number) {}
+  constructor(maxGapMs: number) {
+    this.maxGapMs = maxGapMs
+  }
 
   /**
    * @param now the time on any clock, which may step in either direction

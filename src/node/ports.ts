@@ -73,11 +73,11 @@ export interface NetworkHandlers {
 }
 
 export class RequestError extends Error {
-  constructor(
-    readonly code: 'timeout' | 'unreachable' | 'refused' | 'too-large',
-    message: string
-  ) {
+  readonly code: 'timeout' | 'unreachable' | 'refused' | 'too-large'
+
+  constructor(code: 'timeout' | 'unreachable' | 'refused' | 'too-large', message: string) {
     super(message)
+    this.code = code
   }
 }
 
@@ -384,11 +384,11 @@ export type StoreFinding =
   | { code: 'key-in-use'; closedUpTo: number }
 
 export class StoreError extends Error {
-  constructor(
-    readonly code: 'full' | 'denied' | 'damaged' | 'closed' | 'unavailable' | 'locked',
-    message: string
-  ) {
+  readonly code: 'full' | 'denied' | 'damaged' | 'closed' | 'unavailable' | 'locked'
+
+  constructor(code: 'full' | 'denied' | 'damaged' | 'closed' | 'unavailable' | 'locked', message: string) {
     super(message)
+    this.code = code
   }
 }
 

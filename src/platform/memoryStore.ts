@@ -19,10 +19,13 @@ const MEMORY_STORE_BYTES = 32 * 1024 * 1024
 
 /** The data behind one or more `MemoryStore` handles. Like a database on disk, it outlives them. */
 export class MemoryDatabase {
+  readonly limitBytes: number
   tables = new MemoryTables()
 
   /** @param limitBytes writes that would exceed this size fail with 'full' */
-  constructor(readonly limitBytes: number = MEMORY_STORE_BYTES) {}
+  constructor(limitBytes: number = MEMORY_STORE_BYTES) {
+    this.limitBytes = limitBytes
+  }
 
   /** @returns a function that restores the current contents, to simulate restoring a backup */
   backup(): () => void {
@@ -44,10 +47,13 @@ export class MemoryStore extends BackendStore {
 }
 
 class MemoryBackend implements StorageBackend {
+  private readonly database: MemoryDatabase
   #closed = false
   readonly newWriterId = newWriterId
 
-  constructor(private readonly database: MemoryDatabase) {}
+  constructor(database: MemoryDatabase) {
+    this.database = database
+  }
 
   async read<T>(step: (tx: Transaction) => Step<T>): Promise<T> {
     return structuredClone(this.#requireOpen().tables.run(step).result)

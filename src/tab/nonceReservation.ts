@@ -10,10 +10,13 @@ const TIMEOUT_MS = 10_000
 type Signing = ReturnType<NodeApi['sign']>
 
 export class NonceReservation {
+  private readonly onChange: (isReserved: boolean) => void
   #released: Promise<void> = Promise.resolve()
   #current: { timer: ReturnType<typeof setTimeout>; resolve: () => void } | null = null
 
-  constructor(private readonly onChange: (isReserved: boolean) => void) {}
+  constructor(onChange: (isReserved: boolean) => void) {
+    this.onChange = onChange
+  }
 
   /** Resolves when the node may use its next nonce. */
   get released(): Promise<void> {

@@ -21,10 +21,13 @@ const PARSE_ERROR_MESSAGES: Record<string, string> = {
 }
 
 export class ProofChecker implements ProofApi {
+  readonly fast: Promise<AsyncFastVerifier | null>
   readonly #cache = new VerificationCache()
 
   /** @param fast the platform's fast verifier, or null if it has none */
-  constructor(readonly fast: Promise<AsyncFastVerifier | null>) {}
+  constructor(fast: Promise<AsyncFastVerifier | null>) {
+    this.fast = fast
+  }
 
   async check(text: string): Promise<ApiResult<CheckedProof>> {
     const file = parseProofFile(text)

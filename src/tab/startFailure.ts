@@ -5,11 +5,11 @@ import { messageOf } from '#shared/text/errorMessage'
 
 /** An error that aborts the node's start. The message gives the cause and what the user can do. */
 export class StartFailure extends Error {
-  constructor(
-    readonly code: string,
-    message: string
-  ) {
+  readonly code: string
+
+  constructor(code: string, message: string) {
     super(message)
+    this.code = code
   }
 }
 
@@ -17,19 +17,21 @@ export class StartFailure extends Error {
  * The start failed because the stored key is protected by a passphrase and could not be unlocked.
  */
 export class LockedKeyError extends StartFailure {
-  constructor(
-    code: string,
-    message: string,
-    readonly agent: { publicKey: string; name: string }
-  ) {
+  readonly agent: { publicKey: string; name: string }
+
+  constructor(code: string, message: string, agent: { publicKey: string; name: string }) {
     super(code, message)
+    this.agent = agent
   }
 }
 
 /** The start was to resume an agent that another tab runs. */
 export class AgentInUseError extends StartFailure {
-  constructor(readonly nextName: string | null) {
+  readonly nextName: string | null
+
+  constructor(nextName: string | null) {
     super(AGENT_IN_USE, 'Another tab runs this agent.')
+    this.nextName = nextName
   }
 }
 

@@ -84,6 +84,10 @@ function outermost(fields: Field[]): Field[] {
 }
 
 export class Alterer {
+  readonly protocol: Protocol
+  readonly twins: readonly number[]
+  readonly proposed: Set<string>
+  readonly ownValue: string
   /** The values seen under each key as JSON, oldest first. */
   readonly #seen = new Map<string, Set<string>>()
   #read = 0
@@ -92,12 +96,12 @@ export class Alterer {
    * @param proposed the values that clients want decided, to which the run continues to add
    * @param ownValue one that a Byzantine node can put in the place of any other
    */
-  constructor(
-    readonly protocol: Protocol,
-    readonly twins: readonly number[],
-    readonly proposed: Set<string>,
-    readonly ownValue: string
-  ) {}
+  constructor(protocol: Protocol, twins: readonly number[], proposed: Set<string>, ownValue: string) {
+    this.protocol = protocol
+    this.twins = twins
+    this.proposed = proposed
+    this.ownValue = ownValue
+  }
 
   /** Returns the altered message, or the same text if it has no field that can change. */
   alter(text: string, variant: number, sent: Sent): string {

@@ -39,6 +39,7 @@ interface Client {
 const callOf = ({ op, key, value }: Operation): string => `${op}(${key}${value === null ? '' : `, "${value}"`})`
 
 export class Clients {
+  readonly nodes: number
   readonly history = new History()
   /** The clients that have yet to complete what termination requires. */
   readonly waiting = new Set<number>()
@@ -46,11 +47,8 @@ export class Clients {
   readonly #clients: Client[]
 
   /** @param counts the number before each client's first value */
-  constructor(
-    readonly nodes: number,
-    seed: number,
-    counts: number[]
-  ) {
+  constructor(nodes: number, seed: number, counts: number[]) {
+    this.nodes = nodes
     this.#clients = counts.map((count, index) => {
       const random = new Random(hashPair(seed, nodes + index))
       this.waiting.add(nodes + index)

@@ -44,17 +44,20 @@ export function affects(fault: Fault, { from, to, type, sentAt }: TracedMessage,
 type Sent = Pick<TracedMessage, 'from' | 'to' | 'type' | 'text' | 'sentAt' | 'sentInStep'>
 
 export class Network {
+  readonly scenario: Scenario
+  readonly firstClient: number
+  readonly alterer: Alterer
   readonly messages: TracedMessage[] = []
   /** A hash of each message type, combined with the seed. */
   readonly #typeHashes = new Map<string, number>()
   /** The faults before this index have ended. */
   #firstOpen = 0
 
-  constructor(
-    readonly scenario: Scenario,
-    readonly firstClient: number,
-    readonly alterer: Alterer
-  ) {}
+  constructor(scenario: Scenario, firstClient: number, alterer: Alterer) {
+    this.scenario = scenario
+    this.firstClient = firstClient
+    this.alterer = alterer
+  }
 
   /** Adds a message to `messages`, with the time of its arrival, and then its copy if a fault makes one. */
   route({ from, to, type, text, sentAt, sentInStep }: Sent): void {

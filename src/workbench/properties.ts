@@ -19,6 +19,7 @@ interface Log {
 }
 
 export class Properties {
+  readonly goal: ProtocolSettings['goal']
   /** The values that `nextValue()` has returned. */
   readonly proposed = new Set<string>()
   /** The first decision in each slot. */
@@ -28,10 +29,8 @@ export class Properties {
   readonly #waiting: Map<number, Log>
 
   /** @param mustDecide the ids of the honest nodes */
-  constructor(
-    readonly goal: ProtocolSettings['goal'],
-    mustDecide: number[]
-  ) {
+  constructor(goal: ProtocolSettings['goal'], mustDecide: number[]) {
+    this.goal = goal
     this.#waiting = new Map(mustDecide.map(id => [id, { slots: new Set(), end: 0, firstNew: Infinity }]))
   }
 

@@ -43,6 +43,12 @@ export const inChecks = ({ code, message, line }: LoadError): LoadError =>
     : invalid(`${CHECKS_FAILED}${line === null ? '' : ` on line ${line} of the assignment`}: ${message}`)
 
 export class Protocol {
+  readonly settings: ProtocolSettings
+  /** The checks that the file and the assignment bring along. */
+  readonly checks: { names: ReadonlySet<CheckName>; deadlineMs: number }
+  readonly conditions: readonly Condition[]
+  /** `hidesState` is described in conditions.ts, and `invisible` names an invisible character in the code. */
+  readonly source: { hidesState: boolean; invisible: string; scripts: readonly Script[] }
   /** Once `work` exceeds this, every handler fails with `exhausted`. */
   limit: { work: number; exhausted: LoadError } | null = null
   /** How often the memory has run out. The next run then starts with an empty one. */
@@ -54,14 +60,16 @@ export class Protocol {
   readonly #earlierWork: number
 
   constructor(
-    readonly settings: ProtocolSettings,
-    /** The checks that the file and the assignment bring along. */
-    readonly checks: { names: ReadonlySet<CheckName>; deadlineMs: number },
-    readonly conditions: readonly Condition[],
-    /** `hidesState` is described in conditions.ts, and `invisible` names an invisible character in the code. */
-    readonly source: { hidesState: boolean; invisible: string; scripts: readonly Script[] },
+    settings: ProtocolSettings,
+    checks: { names: ReadonlySet<CheckName>; deadlineMs: number },
+    conditions: readonly Condition[],
+    source: { hidesState: boolean; invisible: string; scripts: readonly Script[] },
     guest: { interpreter: Interpreter; call: GuestCall; load: () => GuestCall }
   ) {
+    this.settings = settings
+    this.checks = checks
+    this.conditions = conditions
+    this.source = source
     this.#call = guest.call
     this.#load = guest.load
     this.#interpreter = guest.interpreter

@@ -9,6 +9,9 @@ import { Properties, type Decision } from './properties.ts'
 import type { Protocol } from './protocol.ts'
 
 export class Referee {
+  readonly protocol: Protocol
+  readonly scenario: Scenario
+  readonly clients: Clients | null
   readonly properties: Properties
   violation: Violation | null = null
   error: ProtocolError | null = null
@@ -20,12 +23,10 @@ export class Referee {
   #latest = { step: 0, now: 0 }
 
   /** @param checksOwnInvariant whether to call the protocol's invariant, if it has one */
-  constructor(
-    readonly protocol: Protocol,
-    readonly scenario: Scenario,
-    readonly clients: Clients | null,
-    checksOwnInvariant: boolean
-  ) {
+  constructor(protocol: Protocol, scenario: Scenario, clients: Clients | null, checksOwnInvariant: boolean) {
+    this.protocol = protocol
+    this.scenario = scenario
+    this.clients = clients
     const { nodes, goal } = protocol.settings
     const honest = Array.from({ length: nodes }, (_, id) => id).filter(id => !scenario.twins.includes(id))
     this.properties = new Properties(goal, honest)

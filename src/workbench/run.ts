@@ -104,6 +104,9 @@ export function runScenario(protocol: Protocol, scenario: Scenario, options: Run
 }
 
 class Run {
+  readonly protocol: Protocol
+  readonly scenario: Scenario
+  readonly options: RunOptions
   readonly #queue = new EventQueue<Event>()
   /** Crashes and restarts, which come before the other events of their millisecond. */
   readonly #crashes: { at: number; event: Event }[] = []
@@ -130,12 +133,10 @@ class Run {
   #stepsBeforeStable = 0
   #wait: Fault | null = null
 
-  constructor(
-    readonly protocol: Protocol,
-    readonly scenario: Scenario,
-    readonly options: RunOptions,
-    checksOwnInvariant: boolean
-  ) {
+  constructor(protocol: Protocol, scenario: Scenario, options: RunOptions, checksOwnInvariant: boolean) {
+    this.protocol = protocol
+    this.scenario = scenario
+    this.options = options
     const { nodes } = protocol.settings
     const { guest, clientCounts, ownValue } = setupOf(protocol, scenario, options.record !== undefined)
     this.#instances = [

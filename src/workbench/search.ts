@@ -36,6 +36,9 @@ const SHORT_RUNS = 150
 const LONG_SHARE = 0.15
 
 export class Search {
+  readonly protocol: Protocol
+  readonly attacks: readonly Attack[]
+  readonly seed: number
   readonly #random: Random
   readonly #observations: Observations = {
     firstDecisionAt: 0,
@@ -52,11 +55,10 @@ export class Search {
   #runs = 0
   #longWork = 0
 
-  constructor(
-    readonly protocol: Protocol,
-    readonly attacks: readonly Attack[],
-    readonly seed: number
-  ) {
+  constructor(protocol: Protocol, attacks: readonly Attack[], seed: number) {
+    this.protocol = protocol
+    this.attacks = attacks
+    this.seed = seed
     this.#random = new Random(hashPair(seed, 0))
     this.#novelty = new Novelty(this.#random, attacks)
     this.#attacker = new Attacker(protocol, attacks, this.#observations, this.#random)

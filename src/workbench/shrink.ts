@@ -30,6 +30,9 @@ const isDeadlock = ({ violation }: RunResult): boolean => /no message or timer i
 const distinct = (values: number[]): number[] => [...new Set(values)].sort((a, b) => a - b)
 
 export class Shrinker {
+  readonly protocol: Protocol
+  readonly attacks: readonly Attack[]
+  readonly onAttempt: (faults: number) => void
   #best!: RunResult
   #steps = 0
   #work = 0
@@ -40,11 +43,11 @@ export class Shrinker {
   readonly #tried = new Set<string>()
 
   /** @param onAttempt called after each run, with the fewest faults that are known to fail */
-  constructor(
-    readonly protocol: Protocol,
-    readonly attacks: readonly Attack[],
-    readonly onAttempt: (faults: number) => void
-  ) {}
+  constructor(protocol: Protocol, attacks: readonly Attack[], onAttempt: (faults: number) => void) {
+    this.protocol = protocol
+    this.attacks = attacks
+    this.onAttempt = onAttempt
+  }
 
   get isExhausted(): boolean {
     return this.#steps >= BUDGET.steps || this.#work >= BUDGET.work

@@ -11,10 +11,13 @@ const LAUNCHERS = { Chromium: launchChromium, Firefox: launchFirefox, WebKit: la
 export type BrowserOptions = Partial<Omit<LaunchOptions, 'proxyPort' | 'initScript'>>
 
 export class Browser {
-  private constructor(
-    readonly engine: Engine,
-    private readonly driver: BrowserDriver
-  ) {}
+  readonly engine: Engine
+  private readonly driver: BrowserDriver
+
+  private constructor(engine: Engine, driver: BrowserDriver) {
+    this.engine = engine
+    this.driver = driver
+  }
 
   /** The default is a laptop with its profile on disk, and reduced motion. */
   static async launch(engine: Engine, proxyPort: number, options: BrowserOptions = {}): Promise<Browser> {

@@ -6,10 +6,13 @@ export const MANNERS = ['plainly', 'with double clicks', 'leaving after every st
 export type Manner = (typeof MANNERS)[number]
 
 export class Person {
-  constructor(
-    readonly tab: Tab,
-    readonly manner: Manner = 'plainly'
-  ) {}
+  readonly tab: Tab
+  readonly manner: Manner
+
+  constructor(tab: Tab, manner: Manner = 'plainly') {
+    this.tab = tab
+    this.manner = manner
+  }
 
   /** Presses a control, and waits until the page shows `result`. */
   async press(label: RegExp, result?: RegExp, { within = 'body', view = this.tab as View } = {}): Promise<void> {

@@ -34,6 +34,7 @@ export interface Student {
 }
 
 export class PhoneClass {
+  private readonly teacherEngine: Engine
   readonly students: Student[] = []
   server!: RunningServer
   teacher!: Tab
@@ -55,8 +56,9 @@ export class PhoneClass {
   constructor(
     engines: Record<string, Engine>,
     serverOptions = (): ServerOptions => ({ by: 'npm start' }),
-    private readonly teacherEngine: Engine = 'WebKit'
+    teacherEngine: Engine = 'WebKit'
   ) {
+    this.teacherEngine = teacherEngine
     beforeAll(() => this.#start(engines, serverOptions()))
     afterEach(({ task }) => reportFailure(task, this.server, this.#screens))
     afterAll(() => this.#stop())

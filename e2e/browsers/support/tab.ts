@@ -18,8 +18,11 @@ type Status = NodeStatus & { publicKey: string }
 class AppView extends View {
   static readonly #FRAME = '.app-frame iframe'
 
-  constructor(private readonly tab: Tab) {
+  private readonly tab: Tab
+
+  constructor(tab: Tab) {
     super(tab.engine, tab.driver)
+    this.tab = tab
   }
 
   protected evaluate(expression: string): Promise<string> {

@@ -8,10 +8,13 @@ import type { Engine, Point, TabDriver } from './driver.ts'
 const APPEAR_MS = 30_000
 
 export abstract class View {
-  constructor(
-    readonly engine: Engine,
-    readonly driver: TabDriver
-  ) {}
+  readonly engine: Engine
+  readonly driver: TabDriver
+
+  constructor(engine: Engine, driver: TabDriver) {
+    this.engine = engine
+    this.driver = driver
+  }
 
   /** Evaluates an expression that yields a promise of a string. */
   protected abstract evaluate(expression: string): Promise<string>

@@ -11,10 +11,13 @@ const SCREEN = '2600x900x24'
 const DRAG_PAUSE = 0.03
 
 export class XDisplay {
-  private constructor(
-    readonly name: string,
-    readonly stop: () => void
-  ) {}
+  readonly name: string
+  readonly stop: () => void
+
+  private constructor(name: string, stop: () => void) {
+    this.name = name
+    this.stop = stop
+  }
 
   static async start(): Promise<XDisplay> {
     const args = ['-displayfd', '1', '-screen', '0', SCREEN, '-dpi', '96', '-nolisten', 'tcp', '-noreset']

@@ -9,11 +9,13 @@ const FIRST_RADIO_PORT = 20_000
 const RADIO_START_MS = 20_000
 
 export class Lan {
+  private subnet: string
   readonly #router = new Host()
   readonly #ports = new Map<Host, string>()
 
   /** @param subnet the first three bytes of a /24 network, in which the router is number 1 */
-  constructor(private subnet = '192.168.50') {
+  constructor(subnet = '192.168.50') {
+    this.subnet = subnet
     // Without snooping the switch floods multicast, which browsers need to resolve mDNS candidates.
     this.#router.ip('link add switch up type bridge mcast_snooping 0', `address add ${subnet}.1/24 dev switch`)
   }

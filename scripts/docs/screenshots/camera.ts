@@ -14,15 +14,17 @@ const SIZES = [
 ] as const
 
 export class Camera {
+  readonly folder: string
+  readonly only: readonly string[] | null
   /** The file names of the screenshots, in capture order. */
   readonly taken: string[] = []
   readonly #overflowWarnings: string[] = []
 
   /** @param only the names of the states to capture, or null for all */
-  constructor(
-    readonly folder: string,
-    readonly only: readonly string[] | null
-  ) {}
+  constructor(folder: string, only: readonly string[] | null) {
+    this.folder = folder
+    this.only = only
+  }
 
   /**
    * Returns true once every UI state named in `only` has been captured. Always returns false if

@@ -15,14 +15,13 @@ import { removeWithRetry } from '#platform/server/lockedFiles'
 export const RETAINED_BLOCKS = 12
 
 export class DepartedStudents {
+  readonly folder: string
   /** The room's height when each student stopped. */
   readonly #heights = new Map<Hex, number>()
 
   /** Finds the students that an earlier run of the server left in `folder`. */
-  constructor(
-    readonly folder: string,
-    height: number
-  ) {
+  constructor(folder: string, height: number) {
+    this.folder = folder
     for (const publicKey of storedKeys(folder)) this.add(publicKey, height)
   }
 

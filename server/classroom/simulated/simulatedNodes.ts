@@ -51,6 +51,7 @@ export interface PoolInit {
 }
 
 export class ServerSimulatedNodes implements SimulatedNodes {
+  readonly init: PoolInit
   /** The name of each student who attends the class, in order of joining. */
   readonly #attending = new Map<Hex, string>()
   /** The thread of each student whose node runs, including those who are leaving. */
@@ -67,7 +68,8 @@ export class ServerSimulatedNodes implements SimulatedNodes {
   #isSociable = false
   #isClosed = false
 
-  constructor(readonly init: PoolInit) {
+  constructor(init: PoolInit) {
+    this.init = init
     const { height, quorum } = init.node.status()
     this.#storedBots = new StoredBots(init.folder)
     this.#departed = new DepartedStudents(init.folder, height)

@@ -44,15 +44,19 @@ const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: crea
 type Ask = (message: ClassMessage) => Promise<StudentUpdate>
 
 export class SimulatedStudent {
+  readonly room: StudentRoom
+  readonly node: NodeRuntime
+  readonly signer: Signer
+  readonly injector: NetworkFaultInjector
   #token: string | null = null
   #isVolunteering = false
 
-  private constructor(
-    readonly room: StudentRoom,
-    readonly node: NodeRuntime,
-    readonly signer: Signer,
-    readonly injector: NetworkFaultInjector
-  ) {}
+  private constructor(room: StudentRoom, node: NodeRuntime, signer: Signer, injector: NetworkFaultInjector) {
+    this.room = room
+    this.node = node
+    this.signer = signer
+    this.injector = injector
+  }
 
   /**
    * Starts the student's node. Votes are stored on disk before they are signed (R6), so the node

@@ -23,10 +23,13 @@ async function measureUtilisation(signal: AbortSignal): Promise<number> {
 }
 
 export class StartQueue {
+  readonly measure: (signal: AbortSignal) => Promise<number>
   #last: Promise<void> = Promise.resolve()
   #running = 0
 
-  constructor(readonly measure: (signal: AbortSignal) => Promise<number> = measureUtilisation) {}
+  constructor(measure: (signal: AbortSignal) => Promise<number> = measureUtilisation) {
+    this.measure = measure
+  }
 
   /**
    * Runs `work` when its turn comes, or never if `cancelled` is aborted first.

@@ -19,12 +19,14 @@ const FILE_NAME = 'bots.json'
 const KeysByName = record(string(), pipe(string(), regex(/^[0-9a-f]{64}$/)))
 
 export class StoredBots {
+  private readonly folder: string
   readonly #keys: Map<string, Hex>
   /** Resolves once every change so far has been written. It never rejects. */
   saved: Promise<void> = Promise.resolve()
 
   /** @param folder the folder with the databases of the room's simulated nodes */
-  constructor(private readonly folder: string) {
+  constructor(folder: string) {
+    this.folder = folder
     this.#keys = new Map(Object.entries(readKeys(folder)))
   }
 

@@ -36,6 +36,7 @@ const Page = new ContainerType({
 
 /** Follows a chain downwards from the snapshot's block, and counts the blocks that belong to it. */
 export class HistoryWalk {
+  readonly networkId: Uint8Array
   count = 0
   /** The lowest and the highest height that are missing above the oldest block, or null if none is. */
   gaps: { from: number; to: number } | null = null
@@ -45,10 +46,8 @@ export class HistoryWalk {
   #next = { height: 0, hash: '' }
 
   /** @param first the snapshot's block, or undefined if there is no snapshot */
-  constructor(
-    readonly networkId: Uint8Array,
-    first: StoredBlock | undefined
-  ) {
+  constructor(networkId: Uint8Array, first: StoredBlock | undefined) {
+    this.networkId = networkId
     const block = first === undefined ? null : decode(Block, first.bytes)
     if (block?.ok === true) this.#moveBelow(block.value)
     this.heights = this.#next.height

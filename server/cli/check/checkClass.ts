@@ -143,6 +143,8 @@ async function gradeAll(students: Submission[][], search: Search, table: GradeTa
 
 /** Writes each student's rows as soon as those above are known, so an interrupted command keeps its results. */
 class GradeTable {
+  readonly file: TableFile | null
+  readonly printsJson: boolean
   /** The rows that have been written. */
   readonly rows: Row[] = []
   /** The position of the student whom the table is waiting for. */
@@ -151,10 +153,10 @@ class GradeTable {
   #writing = Promise.resolve()
 
   /** @param file null to write the table to standard output */
-  constructor(
-    readonly file: TableFile | null,
-    readonly printsJson: boolean
-  ) {}
+  constructor(file: TableFile | null, printsJson: boolean) {
+    this.file = file
+    this.printsJson = printsJson
+  }
 
   /** Resolves when the rows that this call completes have been written. */
   add(position: number, rows: Row[]): Promise<void> {

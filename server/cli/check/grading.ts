@@ -81,9 +81,12 @@ export function rowsOfStudent(files: GradedFile[]): { rows: Row[]; best: Row } {
 
 /** Searches each file once, although every member of a group has a row for it. */
 export class ClassGrader {
+  readonly search: Search
   readonly #byPath = new Map<string, Promise<Grade>>()
 
-  constructor(readonly search: Search) {}
+  constructor(search: Search) {
+    this.search = search
+  }
 
   async gradeStudent(client: WorkbenchClient, submissions: readonly Submission[], onStatus: (text: string) => void) {
     const files: GradedFile[] = []

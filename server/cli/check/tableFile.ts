@@ -7,10 +7,12 @@ import { RetriedFile } from '#platform/server/retriedFile'
 import { cannotWrite } from './checkOutput.ts'
 
 export class TableFile {
+  private readonly path: string
   readonly #file: RetriedFile<string>
   #csv = ''
 
-  private constructor(private readonly path: string) {
+  private constructor(path: string) {
+    this.path = path
     const consequence = 'The grading continues, and the table is written as soon as possible.'
     this.#file = new RetriedFile(path, csv => writeUserFile(path, csv), consequence)
   }

@@ -51,10 +51,12 @@ function isCopyWorthTrying({ settings, plots }: MinerPaths): boolean {
 }
 
 export class PlotListWriter {
+  private readonly paths: MinerPaths
   readonly #files: RetriedFile<string>[]
   readonly #written = new Set<string>()
 
-  constructor(private readonly paths: MinerPaths) {
+  constructor(paths: MinerPaths) {
+    this.paths = paths
     const consequence = 'Until it is written, the next start may overlook a missing plot or drive.'
     this.#files = listFiles(paths)
       .filter(path => path === paths.list || isCopyWorthTrying(paths))

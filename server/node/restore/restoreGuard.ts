@@ -34,6 +34,8 @@ const FORCED_NOTE =
 type GuardOptions = Pick<ServerOptions, 'dataDirectory' | 'forcesRestart' | 'stateDirectory'>
 
 export class RestoreGuard {
+  private readonly options: GuardOptions
+  private readonly watermarkName: string
   /** The restore because of which the node must sign nothing. */
   #restore: RestoreKind | null = null
   readonly #counts: OutsideCounts | null
@@ -46,10 +48,9 @@ export class RestoreGuard {
   /** Resolves if another copy of the data starts a later branch while the node runs. */
   readonly abandoned = this.#abandonment.promise
 
-  private constructor(
-    private readonly options: GuardOptions,
-    private readonly watermarkName: string
-  ) {
+  private constructor(options: GuardOptions, watermarkName: string) {
+    this.options = options
+    this.watermarkName = watermarkName
     this.#counts = options.stateDirectory === undefined ? null : new OutsideCounts(options.stateDirectory)
   }
 

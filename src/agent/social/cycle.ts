@@ -108,6 +108,7 @@ const subjectOf = ({ publicKey, name }: OtherAgent): Restraint['agent'] => ({ pu
 const distanceOf = ({ found = 0, required = Infinity }: Obstacle): number => required - found
 
 export class SocialCycle {
+  readonly allySearch: AllySearch
   #height = 0
   #memeAt = -MEME_INTERVAL_BLOCKS
   #gestureAt = -GESTURE_INTERVAL_BLOCKS
@@ -143,7 +144,9 @@ export class SocialCycle {
   /** The configuration to which the restraints refer. */
   #config: ProducerConfig | null = null
 
-  constructor(readonly allySearch: AllySearch = ONE_OFFER_AT_A_TIME) {}
+  constructor(allySearch: AllySearch = ONE_OFFER_AT_A_TIME) {
+    this.allySearch = allySearch
+  }
 
   /**
    * Advances the cycle. Call it once per height.

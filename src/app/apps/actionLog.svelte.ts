@@ -43,6 +43,7 @@ const inChainOrder = (actions: Iterable<LoggedAction>): LoggedAction[] =>
   [...actions].sort((a, b) => a.message.height - b.message.height || a.message.position - b.message.position)
 
 export class ActionLog {
+  readonly replayed: readonly LoggedAction[]
   /** Oldest first. */
   actions = $state.raw<readonly LoggedAction[]>([])
   problems = $state.raw<readonly Problem[]>([])
@@ -54,7 +55,8 @@ export class ActionLog {
   #isRedrawDue = false
 
   /** @param replayed the actions of an earlier log, with which this one's channels start */
-  constructor(readonly replayed: readonly LoggedAction[] = []) {
+  constructor(replayed: readonly LoggedAction[] = []) {
+    this.replayed = replayed
     this.#earlier = new Map(
       replayed.map(action => [action.key, { ...action, before: verdictOn(action) ?? action.before, verdicts: {} }])
     )

@@ -20,11 +20,13 @@ function reportOf({ action, signed, outcome }: OutboxEntry): ReportedAction[] {
 }
 
 export class ActionReporter {
+  private readonly outbox: Pick<ActionOutbox, 'open' | 'subscribe'>
   /** The latest final actions. In a half with a quorum they leave the outbox, although the host has not seen them. */
   #finals: OutboxEntry[] = []
   #isActionsTurn = false
 
-  constructor(private readonly outbox: Pick<ActionOutbox, 'open' | 'subscribe'>) {
+  constructor(outbox: Pick<ActionOutbox, 'open' | 'subscribe'>) {
+    this.outbox = outbox
     outbox.subscribe(changed => {
       const finals = changed.filter(({ action, outcome }) => action !== null && outcome?.status === 'final')
       this.#finals = [...this.#finals, ...finals].slice(-MAX_REPORTED_ACTIONS)

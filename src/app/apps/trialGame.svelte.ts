@@ -54,6 +54,7 @@ export interface TrialPlayer {
 }
 
 export class TrialGame {
+  private readonly backend: Backend
   net: TrialNet
   run: Run
   /** The number of actions after which the players are shown, or null for the present. */
@@ -65,11 +66,8 @@ export class TrialGame {
   #launches = 0
 
   /** @param saved the game to continue under the rules of `file` */
-  constructor(
-    private readonly backend: Backend,
-    file: AppFile,
-    saved?: SavedGame
-  ) {
+  constructor(backend: Backend, file: AppFile, saved?: SavedGame) {
+    this.backend = backend
     const { playerCount = FIRST_PLAYERS, isSplit = false, actions = NO_ACTIONS } = saved ?? {}
     this.#seed = saved?.seed ?? crypto.getRandomValues(new Uint8Array(32))
     this.#stores = saved?.stores ?? NAMES.map(() => memoryStore())

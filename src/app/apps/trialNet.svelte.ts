@@ -32,6 +32,8 @@ async function cut(players: readonly Player[], isSplit: boolean): Promise<void> 
 }
 
 export class TrialNet {
+  private readonly backend: Backend
+  readonly names: string[]
   /** Empty until all nodes have started. */
   players = $state.raw<Player[]>([])
   isSplit = $state(false)
@@ -40,11 +42,9 @@ export class TrialNet {
   readonly #connections: Connection<NodeApi>[] = []
   readonly #sources: WorkerSource[] = []
 
-  constructor(
-    private readonly backend: Backend,
-    readonly names: string[],
-    isSplit: boolean
-  ) {
+  constructor(backend: Backend, names: string[], isSplit: boolean) {
+    this.backend = backend
+    this.names = names
     this.isSplit = isSplit
   }
 

@@ -45,6 +45,7 @@ type Order = Pick<TeacherMessage, 'do' | 'requestId' | 'sequence'>
 const keepIfEqual = <T>(current: T, next: T): T => (JSON.stringify(next) === JSON.stringify(current) ? current : next)
 
 export class ClassClient {
+  readonly secret: string | null
   board = $state.raw<ClassBoard | null>(null)
   /** The address at which students join, or null if the class has no server. */
   advertised = $state.raw<ClassAddress | null>(null)
@@ -86,10 +87,8 @@ export class ClassClient {
   projectorKey = $state('')
 
   /** @param secret the secret from the teacher's address, or null for the projector view */
-  constructor(
-    readonly secret: string | null,
-    projectorKey = ''
-  ) {
+  constructor(secret: string | null, projectorKey = '') {
+    this.secret = secret
     this.projectorKey = projectorKey
     void this.#poll()
   }

@@ -48,6 +48,7 @@ interface RecordedExperiment {
 }
 
 export class ClassHistory {
+  private readonly projectorKey: () => string | undefined
   frames = $state.raw<readonly ClassFrame[]>([])
 
   #isFromFile = false
@@ -55,7 +56,9 @@ export class ClassHistory {
   #lostByHost: readonly ClassFrame[] = []
 
   /** @param projectorKey returns the key that shows the teacher's own questions */
-  constructor(private readonly projectorKey = (): string | undefined => undefined) {}
+  constructor(projectorKey = (): string | undefined => undefined) {
+    this.projectorKey = projectorKey
+  }
 
   /** Appends the host's newer frames, unless a saved class has been opened. */
   async fetch(): Promise<void> {

@@ -30,6 +30,9 @@ const settingsOf = ({ family, mode, nodes, seed, pace, own, rulesVersion }: LabS
   JSON.stringify([family, mode, nodes, seed, pace, own, rulesVersion])
 
 export class Lab extends Playback {
+  readonly connection: Connection<SimApi>
+  readonly cast: Cast | null
+  readonly preloadMs: number
   /**
    * The script that produced `trace`. While a change is being simulated, `script` already holds the
    * new version.
@@ -54,12 +57,11 @@ export class Lab extends Playback {
    * @param cast the names and avatars of the nodes, or null for the lab's defaults
    * @param preloadMs how far past the current time a run is simulated before it is shown
    */
-  constructor(
-    readonly connection: Connection<SimApi>,
-    readonly cast: Cast | null = null,
-    readonly preloadMs = PRELOAD_MS
-  ) {
+  constructor(connection: Connection<SimApi>, cast: Cast | null = null, preloadMs = PRELOAD_MS) {
     super()
+    this.connection = connection
+    this.cast = cast
+    this.preloadMs = preloadMs
     connection.onFailure(message => (this.failure = message))
   }
 

@@ -90,10 +90,13 @@ function currentTimeline({ heights }: Trace, time: number): HeightTimeline | nul
 
 /** Tracks which votes each node has received for each block. */
 class VoteTally {
+  readonly nodes: number
   /** A matrix for each block, with a row per observer and a column per voter. */
   readonly #known = new Map<number, Uint8Array>()
 
-  constructor(readonly nodes: number) {}
+  constructor(nodes: number) {
+    this.nodes = nodes
+  }
 
   /** Records that `observer` has a vote. The voter always has its own vote. */
   add(block: number, voter: number, observer: number): void {

@@ -17,6 +17,7 @@ const SHORT_PAUSE_MS = 60
 
 /** Converts between times and positions on the scale, based on the busy periods recorded so far. */
 export class TimeScale {
+  readonly busyScale: number
   readonly #from: number[] = []
   readonly #to: number[] = []
   /** The position at which each busy period starts. */
@@ -30,10 +31,8 @@ export class TimeScale {
    * @param busyScale the distance on the time axis that represents one millisecond with messages in
    *   flight
    */
-  constructor(
-    intervalMs: number,
-    readonly busyScale = 1
-  ) {
+  constructor(intervalMs: number, busyScale = 1) {
+    this.busyScale = busyScale
     this.#idleScale = IDLE_INTERVAL_LENGTH / intervalMs
   }
 

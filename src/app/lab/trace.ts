@@ -56,6 +56,8 @@ function emptyColumns(length: number): MessageColumns {
 }
 
 export class Trace {
+  readonly room: LabRoom
+  readonly fingerprintAt: number
   messages = emptyColumns(INITIAL_CAPACITY)
   /**
    * The number of stored messages. The arrays that hold them may have spare capacity beyond this
@@ -86,11 +88,9 @@ export class Trace {
    * @param busyScale the distance on the diagram's time axis that represents one millisecond with
    *   messages in flight
    */
-  constructor(
-    readonly room: LabRoom,
-    readonly fingerprintAt: number,
-    busyScale = 1
-  ) {
+  constructor(room: LabRoom, fingerprintAt: number, busyScale = 1) {
+    this.room = room
+    this.fingerprintAt = fingerprintAt
     this.scale = new TimeScale(room.intervalMs, busyScale)
   }
 

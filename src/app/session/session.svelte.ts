@@ -12,6 +12,7 @@ import { Simulation } from './simulation/simulation.svelte.ts'
 import type { SessionEnvironment } from './environment.ts'
 
 export class Session {
+  readonly environment: SessionEnvironment
   readonly settings: Settings
   /** Lets a screen open a worker of its own. */
   readonly backend: Backend
@@ -26,7 +27,8 @@ export class Session {
    */
   readonly full = $derived.by(() => this.live && this.view.status?.role !== 'light')
 
-  constructor(readonly environment: SessionEnvironment) {
+  constructor(environment: SessionEnvironment) {
+    this.environment = environment
     this.settings = environment.settings
     this.backend = environment.backend
     this.simulation = new Simulation(environment)

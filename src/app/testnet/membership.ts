@@ -19,6 +19,8 @@ interface Listener {
 }
 
 export class Membership {
+  private readonly session: Session
+  private readonly listener: Listener
   readonly networkId: Hex
   #plan: TestnetPlan
   readonly #channel: ReportChannel
@@ -30,11 +32,9 @@ export class Membership {
   #ownCut: { api: NodeApi; peers: string } | null = null
   #isClosed = false
 
-  constructor(
-    private readonly session: Session,
-    plan: TestnetPlan,
-    private readonly listener: Listener
-  ) {
+  constructor(session: Session, plan: TestnetPlan, listener: Listener) {
+    this.session = session
+    this.listener = listener
     this.networkId = plan.networkId
     this.#plan = plan
     this.#channel = new ReportChannel(plan.networkId, {

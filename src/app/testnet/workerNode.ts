@@ -16,6 +16,10 @@ import type { WorkerPlan } from './testnetPlan.ts'
 const STOP_TIMEOUT_MS = 3000
 
 export class WorkerNode {
+  private readonly backend: Backend
+  private readonly networkId: Hex
+  private readonly index: number
+  private readonly onChange: () => void
   #phase: NodeReport['phase'] = 'stopped'
   #problem: string | null = null
   /** The last status that the node reported. It is kept while the node is stopped. */
@@ -28,12 +32,12 @@ export class WorkerNode {
   #isPolling = false
 
   /** @param onChange called when the node has started, stopped or failed */
-  constructor(
-    private readonly backend: Backend,
-    private readonly networkId: Hex,
-    private readonly index: number,
-    private readonly onChange: () => void
-  ) {}
+  constructor(backend: Backend, networkId: Hex, index: number, onChange: () => void) {
+    this.backend = backend
+    this.networkId = networkId
+    this.index = index
+    this.onChange = onChange
+  }
 
   get report(): NodeReport {
     return { worker: this.index, phase: this.#phase, problem: this.#problem, status: this.#status }

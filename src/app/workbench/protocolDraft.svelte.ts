@@ -31,6 +31,7 @@ const isVersion = (value: Partial<Version> | null): value is Version =>
   typeof value?.source === 'string' && typeof value.at === 'number'
 
 export class ProtocolDraft {
+  readonly original: string
   source = $state('')
   scenario = $state.raw<Scenario | null>(null)
   earlier = $state.raw<readonly Version[]>([])
@@ -43,11 +44,8 @@ export class ProtocolDraft {
   readonly #storage: Storage | null
   readonly #key: string
 
-  constructor(
-    storage: Storage | null,
-    name: string,
-    readonly original: string
-  ) {
+  constructor(storage: Storage | null, name: string, original: string) {
+    this.original = original
     this.#storage = storage
     this.#key = STORAGE_PREFIX + name
     this.load()

@@ -18,6 +18,7 @@ export const CLASS_IDLE_TIMEOUT_MS = 1_800_000
 export const MAX_BREAK_MS = 12 * 3_600_000
 
 export class ClassArchive {
+  private readonly storage: ClassStorage
   #latest: ClassRecord | null
   #past: PastRecord
   #serial: number
@@ -25,10 +26,8 @@ export class ClassArchive {
   #hasRecorded = false
 
   /** @param now starts the serial numbers of the list, so that a restarted host never reuses one */
-  constructor(
-    private readonly storage: ClassStorage,
-    now: number
-  ) {
+  constructor(storage: ClassStorage, now: number) {
+    this.storage = storage
     this.#serial = now
     this.#latest = storage.read()
     this.#past = storage.readPast()

@@ -26,10 +26,13 @@ interface Parts {
 }
 
 export class ClassHost {
+  readonly init: ClassInit
   /** Made at the first call, because a server locks its data folder after it has made the host. */
   #parts: Parts | null = null
 
-  constructor(readonly init: ClassInit) {}
+  constructor(init: ClassInit) {
+    this.init = init
+  }
 
   get #lesson(): OpenLesson | null {
     return this.#parts?.lessons.open ?? null

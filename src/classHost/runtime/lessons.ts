@@ -29,6 +29,7 @@ const SAVED_TIME_RESOLUTION_MS = 60_000
 export type Lesson = Pick<OpenLesson, 'state' | 'startedAt'>
 
 export class Lessons {
+  private readonly init: ClassInit
   readonly archive: ClassArchive
   readonly prepared: PreparedQuestions
   readonly writes = new SharedWrites(() => {
@@ -53,10 +54,8 @@ export class Lessons {
   #hasPollFailed = false
 
   /** Reads the storage, and continues the lesson that was open in this room when the host stopped. */
-  constructor(
-    private readonly init: ClassInit,
-    node: HostNode
-  ) {
+  constructor(init: ClassInit, node: HostNode) {
+    this.init = init
     const now = init.now()
     this.archive = new ClassArchive(init.file, now)
     const { latest } = this.archive

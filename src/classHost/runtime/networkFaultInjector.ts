@@ -46,6 +46,8 @@ export interface StudentNode {
 
 /** Applies the current command to the node's network. Each command replaces the previous one. */
 export class NetworkFaultInjector {
+  readonly node: StudentNode
+  readonly verify: (check: SignatureCheck) => boolean
   #command: NetworkCommand | null = null
   #expiresAt = 0
   #isByzantine = false
@@ -57,10 +59,9 @@ export class NetworkFaultInjector {
   /** A copy of the node's clock, so that the injector's own timers run during a pause. */
   readonly #clock: Clock
 
-  constructor(
-    readonly node: StudentNode,
-    readonly verify: (check: SignatureCheck) => boolean = verifyZip215
-  ) {
+  constructor(node: StudentNode, verify: (check: SignatureCheck) => boolean = verifyZip215) {
+    this.node = node
+    this.verify = verify
     this.#clock = { ...node.clock }
     this.#publish = node.network.publish.bind(node.network)
     this.#ownKey = node.runtime.status().publicKey

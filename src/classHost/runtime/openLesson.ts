@@ -22,6 +22,10 @@ import type { StudentSessions } from './studentSessions.ts'
 const SIGN_EVERY_MS = 1000
 
 export class OpenLesson {
+  private readonly init: ClassInit
+  readonly state: ClassState
+  readonly sessions: StudentSessions
+  readonly startedAt: number
   readonly history = new FrameLog()
   readonly simulated = new SimulatedClass(() => this.init.simulated?.() ?? null)
   /** For each student who has changed something, the number of the write that stores their latest change. */
@@ -36,13 +40,11 @@ export class OpenLesson {
   #cutOff: readonly Hex[] | null = null
   #isClosed = false
 
-  constructor(
-    private readonly init: ClassInit,
-    readonly state: ClassState,
-    readonly sessions: StudentSessions,
-    readonly startedAt: number,
-    node: HostNode
-  ) {
+  constructor(init: ClassInit, state: ClassState, sessions: StudentSessions, startedAt: number, node: HostNode) {
+    this.init = init
+    this.state = state
+    this.sessions = sessions
+    this.startedAt = startedAt
     this.openedAt = init.now()
     recordNodes(state, node.slices())
     this.refresh()

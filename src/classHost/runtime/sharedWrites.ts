@@ -1,12 +1,15 @@
 /** Group commit: all changes that are made during one write are stored together by the next. */
 export class SharedWrites {
+  private readonly write: () => Promise<boolean>
   #running: Promise<unknown> = Promise.resolve()
   #next: Promise<boolean> | null = null
   #started = 0
   #stored = 0
 
   /** @param write stores the state as it is when the call begins, and resolves to whether it has succeeded */
-  constructor(private readonly write: () => Promise<boolean>) {}
+  constructor(write: () => Promise<boolean>) {
+    this.write = write
+  }
 
   /** The number of the first write that includes a change which is made now. */
   get upcoming(): number {

@@ -43,8 +43,12 @@ const OBSTACLES: Record<NonNullable<SimulationView['obstacle']>, string> = {
 const BUSY = fail('busy', 'an experiment is still running, so end it first')
 
 export class SimulatedClass {
+  readonly pool: () => SimulatedNodes | null
+
   /** @param pool returns null if the host cannot run simulated students */
-  constructor(readonly pool: () => SimulatedNodes | null) {}
+  constructor(pool: () => SimulatedNodes | null) {
+    this.pool = pool
+  }
 
   #has(publicKey: Hex): boolean {
     return this.pool()?.keys.includes(publicKey) === true

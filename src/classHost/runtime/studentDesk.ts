@@ -19,10 +19,13 @@ export const STUDENT_NOT_STORED = notStored(
 )
 
 export class StudentDesk {
-  constructor(
-    private readonly init: ClassInit,
-    private readonly lessons: Lessons
-  ) {}
+  private readonly init: ClassInit
+  private readonly lessons: Lessons
+
+  constructor(init: ClassInit, lessons: Lessons) {
+    this.init = init
+    this.lessons = lessons
+  }
 
   /** Returns the board that anyone may read, which is null while no lesson is open. */
   boardFor({ brief = false, since }: Pick<CallOf<'board'>, 'brief' | 'since'>): ClassUpdate {

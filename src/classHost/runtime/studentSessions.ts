@@ -65,6 +65,8 @@ export const UNKNOWN_SESSION = errorReply(
 )
 
 export class StudentSessions {
+  private readonly newToken: () => string
+  private readonly checkCode: (given: string) => ClassArrival['code']
   /**
    * Each member's session token, and the time in the greeting that earned it. A later greeting
    * replaces the session, and the same or an earlier one is a replay. A key that has passed its place
@@ -80,10 +82,10 @@ export class StudentSessions {
    * @param newToken returns an unguessable session token
    * @param checkCode decides whether a key without a place is admitted
    */
-  constructor(
-    private readonly newToken: () => string,
-    private readonly checkCode: (given: string) => ClassArrival['code']
-  ) {}
+  constructor(newToken: () => string, checkCode: (given: string) => ClassArrival['code']) {
+    this.newToken = newToken
+    this.checkCode = checkCode
+  }
 
   erase(publicKey: Hex): void {
     if (this.#sessions.has(publicKey)) this.#end(publicKey)

@@ -32,13 +32,15 @@ type Refusal = ClassReply | null
 const refusalOf = (result: Result<unknown>): Refusal => (result.ok ? null : refusalReply(409, result))
 
 export class TeacherDesk {
+  private readonly init: ClassInit
+  private readonly lessons: Lessons
   readonly #steps = new LessonSteps()
   readonly #handled = new HandledRequests<Refusal>()
 
-  constructor(
-    private readonly init: ClassInit,
-    private readonly lessons: Lessons
-  ) {}
+  constructor(init: ClassInit, lessons: Lessons) {
+    this.init = init
+    this.lessons = lessons
+  }
 
   async answer(message: CallOf<'teacher'>, node: HostNode): Promise<ClassReply> {
     const { do: command, requestId } = message

@@ -61,6 +61,7 @@ function isWorse(a: EvictionScore, b: EvictionScore): boolean {
 }
 
 export class BlockTree {
+  readonly rules: ChainRules
   readonly #blocks = new Map<string, BlockEntry>()
   readonly #byHeight = new Map<number, BlockEntry[]>()
   /** The blocks above the final block, in order of arrival. */
@@ -74,10 +75,8 @@ export class BlockTree {
   #final: BlockEntry
 
   /** @param root The block to start from, with its state: genesis or the block of a snapshot. */
-  constructor(
-    readonly rules: ChainRules,
-    root: BlockEntry
-  ) {
+  constructor(rules: ChainRules, root: BlockEntry) {
+    this.rules = rules
     assert(root.state !== null, 'the root block must have a state')
     this.#final = root
     this.states.put(root.state)

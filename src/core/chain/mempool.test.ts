@@ -125,13 +125,15 @@ describe('Mempool admission', () => {
 
 /** The admission and eviction rules on a plain list, which is sorted whenever the order matters. */
 class ModelPool {
+  capacity: number
+  readonly perSender: number
   pending: Transaction[] = []
   members: ReadonlySet<string> = new Set()
 
-  constructor(
-    public capacity: number,
-    readonly perSender: number
-  ) {}
+  constructor(capacity: number, perSender: number) {
+    this.capacity = capacity
+    this.perSender = perSender
+  }
 
   add(added: Transaction): string | undefined {
     const own = this.#of(added).sort((a, b) => b.nonce - a.nonce)

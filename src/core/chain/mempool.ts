@@ -71,6 +71,8 @@ const FULL = fail('mempool-full')
 const SENDER_FULL = fail('mempool-sender-full')
 
 export class Mempool {
+  readonly limits: MempoolLimits
+  readonly features: Pick<Features, 'markedRegistration'>
   /** Called for each transaction that leaves the pool, while the pool may still be changing. */
   onRemove: ((id: string, transaction: Transaction) => void) | null = null
   readonly #byId = new Map<string, MempoolEntry>()
@@ -94,10 +96,12 @@ export class Mempool {
    * @param features Without `markedRegistration`, a light node's registration stays only together with its leave.
    */
   constructor(
-    readonly limits: MempoolLimits = { transactions: MAX_MEMPOOL_TRANSACTIONS, perSender: MAX_MEMPOOL_PER_SENDER },
+    limits: MempoolLimits = { transactions: MAX_MEMPOOL_TRANSACTIONS, perSender: MAX_MEMPOOL_PER_SENDER },
     members: () => ReadonlySet<string> = () => NO_MEMBERS,
-    readonly features: Pick<Features, 'markedRegistration'> = { markedRegistration: false }
+    features: Pick<Features, 'markedRegistration'> = { markedRegistration: false }
   ) {
+    this.limits = limits
+    this.features = features
     this.#capacity = limits.transactions
     this.#members = members
   }

@@ -12,6 +12,8 @@ import type { ValidatorSet } from '../state/worldState.ts'
 import type { RoundRecord } from './roundRecord.ts'
 
 export class AnchorLock {
+  readonly tree: BlockTree
+  readonly anchor: string
   /** The highest block whose finalisation the anchor has committed to. All lower ones are its ancestors. */
   #highest = { height: 0, hash: '' }
 
@@ -19,10 +21,10 @@ export class AnchorLock {
   readonly #timely = new WeakSet<BlockEntry>()
 
   /** @param anchor the anchor's public key in hex */
-  constructor(
-    readonly tree: BlockTree,
-    readonly anchor: string
-  ) {}
+  constructor(tree: BlockTree, anchor: string) {
+    this.tree = tree
+    this.anchor = anchor
+  }
 
   /** The locked block, unless it is final already or a damaged database has lost it. */
   get block(): BlockEntry | null {

@@ -8,9 +8,12 @@ import type { ValidatorSet } from '../state/worldState.ts'
 import { epochOf } from './validatorSet.ts'
 
 export class DecidedSets {
+  readonly epochLength: number
   readonly #byEpoch = new Map<number, ValidatorSet>()
 
-  constructor(readonly epochLength: number) {}
+  constructor(epochLength: number) {
+    this.epochLength = epochLength
+  }
 
   /**
    * Returns the validator set for a height. Returns null if the block that decides the set is not

@@ -54,6 +54,7 @@ interface Member {
 }
 
 export class Fallback {
+  readonly height: number
   /** The block that a quorum has committed to in one view, or null. */
   decided: string | null = null
   /** The quorum of prepares with the highest view that this node knows, or null. */
@@ -72,7 +73,9 @@ export class Fallback {
   #lock: FallbackStep | null = null
   readonly #members = new Map<string, Member>()
 
-  constructor(readonly height: number) {}
+  constructor(height: number) {
+    this.height = height
+  }
 
   /** The blocks that this validator needs in order to take its next step. */
   get wanted(): string[] {

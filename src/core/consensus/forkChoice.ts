@@ -31,7 +31,11 @@ export function childrenOf(tree: BlockTree, parent: BlockEntry): BlockEntry[] {
 }
 
 export class ForkChoice {
-  constructor(readonly tree: BlockTree) {}
+  readonly tree: BlockTree
+
+  constructor(tree: BlockTree) {
+    this.tree = tree
+  }
 
   /**
    * Compares two blocks of one height by the proposer ranking rule in force (R1). If they tie, the

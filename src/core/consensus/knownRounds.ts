@@ -25,6 +25,7 @@ import { isEquivocation } from './equivocation.ts'
 import type { VoteRow } from './voteGuard.ts'
 
 export class KnownRounds {
+  readonly tree: BlockTree
   protected readonly records = new RoundIndex()
   protected readonly sets: DecidedSets
   protected readonly pendingCheckpoint = new PendingCheckpoint()
@@ -50,10 +51,8 @@ export class KnownRounds {
   readonly #selfHex: string
   readonly #keepsBlocksOf: ReadonlySet<string>
 
-  constructor(
-    readonly tree: BlockTree,
-    self: Uint8Array
-  ) {
+  constructor(tree: BlockTree, self: Uint8Array) {
+    this.tree = tree
     this.#selfHex = toHex(self)
     this.#keepsBlocksOf = new Set([this.#selfHex, toHex(tree.rules.genesis.authority)])
     this.#anchor = anchorOf(tree.rules.genesis)

@@ -23,6 +23,8 @@ const LEAK_DEPTH_BLOCKS = 2
 const LEAK_SLACK_HEIGHTS = 8
 
 export class Leak {
+  readonly tree: BlockTree
+  readonly bestFirst: (a: BlockEntry, b: BlockEntry) => number
   /**
    * The height at which the current inactivity leak started, or 0 if there is none. Blocks of this
    * height may serve as parents without a certificate, until a higher block is final.
@@ -35,10 +37,10 @@ export class Leak {
   #closedBelow = 0
 
   /** @param bestFirst Compares blocks of the same height. */
-  constructor(
-    readonly tree: BlockTree,
-    readonly bestFirst: (a: BlockEntry, b: BlockEntry) => number
-  ) {}
+  constructor(tree: BlockTree, bestFirst: (a: BlockEntry, b: BlockEntry) => number) {
+    this.tree = tree
+    this.bestFirst = bestFirst
+  }
 
   /**
    * The number of heights without a final block after which a leak starts, or 0 if the leak is

@@ -24,6 +24,7 @@ const START = TEST_TIME + INTERVAL
  * and when it evaluates the consensus rules.
  */
 class TestNode {
+  readonly number: number
   readonly network: TestNetwork
   readonly rounds: RankedRounds
   readonly signer: Signer
@@ -34,7 +35,7 @@ class TestNode {
   wakeAt = Infinity
 
   constructor(
-    readonly number: number,
+    number: number,
     size: number,
     {
       taste,
@@ -42,6 +43,7 @@ class TestNode {
       ...parameters
     }: Partial<Genesis> & { taste?: (header: Header) => number; proposes?: boolean } = {}
   ) {
+    this.number = number
     this.network = createNetwork(size, parameters)
     this.signer = this.network.signers[number]!
     this.rounds = new RankedRounds(

@@ -27,6 +27,7 @@ export const MAX_HASHES_PER_VOTER = 16
 type Votes = Map<string, Ballot>
 
 export class RoundRecord {
+  readonly height: number
   /** The local time at which this node entered the round, or null if it has not. */
   enteredAt: number | null = null
   left = false
@@ -69,7 +70,9 @@ export class RoundRecord {
   #firstHash: string | null = null
   #isContested = false
 
-  constructor(readonly height: number) {}
+  constructor(height: number) {
+    this.height = height
+  }
 
   /** Whether validators have voted for more than one block. */
   get isContested(): boolean {

@@ -32,6 +32,8 @@ export interface Electorate {
 }
 
 export class Seats {
+  readonly height: number
+  readonly genesis: Genesis
   /** Longest seated first. */
   seated: AgentRecord[]
   standby: Call[] = []
@@ -42,12 +44,9 @@ export class Seats {
   readonly #weights: ReadonlyMap<string, number>
   readonly #nextLap: Lap
 
-  constructor(
-    state: StateReader,
-    { members, present, away }: Electorate,
-    readonly height: number,
-    readonly genesis: Genesis
-  ) {
+  constructor(state: StateReader, { members, present, away }: Electorate, height: number, genesis: Genesis) {
+    this.height = height
+    this.genesis = genesis
     this.#members = new Map(members.map(agent => [keyOf(agent), agent]))
     this.#away = away
     const weighed = agentsWithWeight([...members, ...away], spaceOf(state), height, genesis.membership)

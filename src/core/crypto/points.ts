@@ -180,6 +180,8 @@ function readDigits(scalar: Uint8Array, width: number): void {
  * doublings.
  */
 export class MultiplesTable {
+  readonly rows: number
+  readonly width: 4 | 8
   readonly #table: number
   readonly #digitsPerRow: number
   readonly #pointsPerRow: number
@@ -188,10 +190,9 @@ export class MultiplesTable {
    * @param rows a power of two up to 32
    * @param width bits per digit; a width of 8 halves the multiplication time
    */
-  constructor(
-    readonly rows: number,
-    readonly width: 4 | 8 = 4
-  ) {
+  constructor(rows: number, width: 4 | 8 = 4) {
+    this.rows = rows
+    this.width = width
     this.#pointsPerRow = (1 << (width - 1)) + 1
     this.#table = reserve(rows * this.#pointsPerRow * POINT_MEMORY_BYTES)
     this.#digitsPerRow = SCALAR_BITS / width / rows

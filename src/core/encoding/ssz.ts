@@ -67,12 +67,15 @@ interface SubtreeBuilder<T> {
 }
 
 class RecordNode<T> extends BranchNodeStruct<T> {
+  readonly type: { hashTreeRootInto(value: T, output: Uint8Array, offset: number): void }
+
   constructor(
-    readonly type: { hashTreeRootInto(value: T, output: Uint8Array, offset: number): void },
+    type: { hashTreeRootInto(value: T, output: Uint8Array, offset: number): void },
     toTree: (value: T) => Node,
     value: T
   ) {
     super(toTree, value)
+    this.type = type
   }
 
   override get rootHashObject(): HashObject {

@@ -195,8 +195,11 @@ export function formatProofFile({ era, ...file }: ProofFile): string {
 // ----------------------------------------------------------------------------------------- reading
 
 class ProofFileError extends Error {
-  constructor(readonly failure: Failure) {
+  readonly failure: Failure
+
+  constructor(failure: Failure) {
     super(failure.detail)
+    this.failure = failure
   }
 }
 

@@ -28,10 +28,13 @@ interface Subtree {
 const MIN_CACHED_DEPTH = 5
 
 export class AgentOrdering {
+  private readonly scoreOf: (agent: AgentRecord) => number | null
   readonly #highest = new WeakMap<MerkleNode, number>()
 
   /** @param scoreOf must depend only on the record. Null leaves the agent out of every result. */
-  constructor(private readonly scoreOf: (agent: AgentRecord) => number | null) {}
+  constructor(scoreOf: (agent: AgentRecord) => number | null) {
+    this.scoreOf = scoreOf
+  }
 
   /** Returns the agents whose score is at least `min`, in registry order. */
   atLeast(state: WorldState, min = -Number.MAX_VALUE): PlacedAgent[] {

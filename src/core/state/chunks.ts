@@ -365,11 +365,13 @@ export function readChunk(ref: ChunkRef, bytes: Uint8Array): Result<VerifiedChun
  * tracks which are still missing.
  */
 export class StateAssembly {
+  readonly manifest: StateManifest
   readonly #byRoot = new Map<string, ChunkRef>()
   readonly #subtrees = new Map<string, MerkleNode>()
   #bytes = 0
 
-  constructor(readonly manifest: StateManifest) {
+  constructor(manifest: StateManifest) {
+    this.manifest = manifest
     for (const ref of manifest.chunkRefs) this.#byRoot.set(ref.root, ref)
   }
 

@@ -45,11 +45,13 @@ export type WitnessError = (typeof WITNESS_ERRORS)[number]
 
 /** A tree node wrapper that records which of its children have been accessed. */
 class TracedNode extends Node {
+  readonly inner: MerkleNode
   #left: MerkleNode | null = null
   #right: MerkleNode | null = null
 
-  constructor(readonly inner: MerkleNode) {
+  constructor(inner: MerkleNode) {
     super(inner.rootHashObject.h0, 0, 0, 0, 0, 0, 0, 0)
+    this.inner = inner
     this.applyHash(inner.rootHashObject)
   }
 

@@ -107,16 +107,18 @@ const NO_POSITIONS: ReadonlySet<number> = new Set()
 
 /** The read operations shared by a committed state and a state that is being edited. */
 export abstract class StateReader {
+  readonly view: StateView
+  readonly index: StateIndex
   /**
    * The registry positions of agents that registered, or whose status or heartbeat was updated,
    * since the last block.
    */
   readonly presenceChanged: ReadonlySet<number> = NO_POSITIONS
 
-  constructor(
-    readonly view: StateView,
-    readonly index: StateIndex
-  ) {}
+  constructor(view: StateView, index: StateIndex) {
+    this.view = view
+    this.index = index
+  }
 
   /** The chain fields of the latest block, such as its height, timestamp and beacon. */
   get chain() {

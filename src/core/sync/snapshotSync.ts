@@ -107,6 +107,10 @@ interface Target {
 }
 
 export class SnapshotSync {
+  readonly network: LightNetwork
+  readonly trusted: TrustedState
+  readonly ownState: WorldState
+  readonly above: number
   readonly #peers = new Map<string, Peer>()
   readonly #requests = new Map<number, SnapshotSyncRequest>()
   #phase: SyncPhase = 'manifest'
@@ -125,12 +129,12 @@ export class SnapshotSync {
    *   downloaded.
    * @param above Snapshots at or below this height are ignored.
    */
-  constructor(
-    readonly network: LightNetwork,
-    readonly trusted: TrustedState,
-    readonly ownState: WorldState,
-    readonly above: number
-  ) {}
+  constructor(network: LightNetwork, trusted: TrustedState, ownState: WorldState, above: number) {
+    this.network = network
+    this.trusted = trusted
+    this.ownState = ownState
+    this.above = above
+  }
 
   get phase(): SyncPhase {
     return this.#phase

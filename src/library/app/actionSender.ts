@@ -47,6 +47,9 @@ interface SenderHost {
 }
 
 export class ActionSender {
+  private readonly channel: string
+  private readonly host: SenderHost
+  private readonly onChange: () => void
   /** By the keys of their entries. An action stays until the application has applied it, or it has failed. */
   readonly #pending = new Map<string, PendingAction>()
   /** The verdicts on this key's messages since the last `settle`, by nonce. */
@@ -56,11 +59,11 @@ export class ActionSender {
   #failure: ApiFailure | null = null
   #unsubscribe: (() => void) | null = null
 
-  constructor(
-    private readonly channel: string,
-    private readonly host: SenderHost,
-    private readonly onChange: () => void
-  ) {}
+  constructor(channel: string, host: SenderHost, onChange: () => void) {
+    this.channel = channel
+    this.host = host
+    this.onChange = onChange
+  }
 
   /** In the order in which they will probably become final. */
   get texts(): string[] {

@@ -29,9 +29,12 @@ function describeAction({ index, name, text, isPending }: ReportedAction): strin
 }
 
 export class ApplyMistakes {
+  private readonly report: (text: string) => void
   readonly #reported = new Set<string>()
 
-  constructor(private readonly report: (text: string) => void) {}
+  constructor(report: (text: string) => void) {
+    this.report = report
+  }
 
   noteThrown(action: ReportedAction, error: unknown): void {
     // Plain data may come from the action.

@@ -64,6 +64,8 @@ export async function openApp<State, Action, Run extends NodeFeed>(
 }
 
 class AppCopy<State, Action, Run extends NodeFeed> {
+  private readonly host: AppHost<Run>
+  private readonly options: AppOptions<State, Action>
   readonly handle: App<State, Action>
   readonly #machine: StateMachine<State, Action>
   readonly #sender: ActionSender
@@ -80,10 +82,9 @@ class AppCopy<State, Action, Run extends NodeFeed> {
   #pendingView: { pending: readonly Action[]; state?: { value: State } } | null = null
   #snapshot: AppSnapshot<State, Action> | null = null
 
-  constructor(
-    private readonly host: AppHost<Run>,
-    private readonly options: AppOptions<State, Action>
-  ) {
+  constructor(host: AppHost<Run>, options: AppOptions<State, Action>) {
+    this.host = host
+    this.options = options
     const { channel, initial } = options
     this.#publicKey = host.node.status().publicKey
     this.#machine = new StateMachine(options, initial, text => this.#report(text))

@@ -13,13 +13,15 @@ export interface PreviewFeed {
 
 /** Selects the previewed actions of one channel. */
 export class ChannelPreview {
+  private readonly feed: PreviewFeed
+  private readonly channel: string
   /** The nonce of each sender's latest final message. */
   readonly #nonces = new Map<string, number>()
 
-  constructor(
-    private readonly feed: PreviewFeed,
-    private readonly channel: string
-  ) {}
+  constructor(feed: PreviewFeed, channel: string) {
+    this.feed = feed
+    this.channel = channel
+  }
 
   subscribe(listener: () => void): () => void {
     return this.feed.subscribe(listener)

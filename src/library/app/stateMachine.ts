@@ -57,6 +57,7 @@ function reasonOf(error: unknown): string {
 }
 
 export class StateMachine<State, Action> {
+  private readonly rules: Pick<AppOptions<State, Action>, 'apply'>
   readonly #state: TrackedState<State>
   readonly #mistakes: ApplyMistakes
   readonly #initialKeys: readonly string[] | null
@@ -67,10 +68,11 @@ export class StateMachine<State, Action> {
    * @throws TypeError if `initial` is not plain data
    */
   constructor(
-    private readonly rules: Pick<AppOptions<State, Action>, 'apply'>,
+    rules: Pick<AppOptions<State, Action>, 'apply'>,
     initial: State,
     report: (text: string) => void = () => undefined
   ) {
+    this.rules = rules
     this.#state = new TrackedState(prepareInitial(initial, report))
     this.#mistakes = new ApplyMistakes(report)
     this.#initialKeys = isObject(initial) ? (kindOf(initial) === 'object' ? Object.keys(initial) : []) : null

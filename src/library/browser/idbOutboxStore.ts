@@ -51,6 +51,7 @@ function createStores(database: IDBDatabase): void {
 }
 
 export class IdbOutboxStore implements OutboxStore {
+  private readonly name: string
   #database: IDBDatabase | null = null
   #lastTransaction: Promise<unknown> = Promise.resolve()
   #isClosed = false
@@ -70,7 +71,8 @@ export class IdbOutboxStore implements OutboxStore {
     onChange: listener => this.#changes?.addEventListener('message', () => listener())
   }
 
-  constructor(private readonly name: string) {
+  constructor(name: string) {
+    this.name = name
     this.#changes = openChannel(name)
   }
 

@@ -54,6 +54,8 @@ interface PendingCall {
 }
 
 export class RemoteNode {
+  private readonly options: WorkerOptions
+  private readonly host: RemoteNodeHost
   readonly #pending = new Map<number, PendingCall>()
   readonly #subscribers = new Set<number>()
   #nextId = 1
@@ -83,10 +85,10 @@ export class RemoteNode {
     }
   }
 
-  constructor(
-    private readonly options: WorkerOptions,
-    private readonly host: RemoteNodeHost
-  ) {}
+  constructor(options: WorkerOptions, host: RemoteNodeHost) {
+    this.options = options
+    this.host = host
+  }
 
   async start(): Promise<ApiResult<Session>> {
     const started = this.#call('start', [])

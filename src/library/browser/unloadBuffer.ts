@@ -9,14 +9,13 @@ import { withStorage } from './webStorage.ts'
 export type BufferedOutbox = Pick<Outbox, 'unstored' | 'refresh' | 'subscribe'>
 
 export class UnloadBuffer {
+  private readonly store: Pick<OutboxStore, 'add'>
   readonly #prefix: string
   #savedKey: string | null = null
 
   /** @param name the name of the outbox's database */
-  constructor(
-    name: string,
-    private readonly store: Pick<OutboxStore, 'add'>
-  ) {
+  constructor(name: string, store: Pick<OutboxStore, 'add'>) {
+    this.store = store
     this.#prefix = `${name}/`
   }
 

@@ -25,11 +25,11 @@ const MAX_RESPONSE_LENGTH = 1_000_000
 
 /** Why a node cannot join. The message gives the cause and the remedy. */
 export class JoinError extends Error {
-  constructor(
-    readonly code: FailureCode,
-    message: string
-  ) {
+  readonly code: FailureCode
+
+  constructor(code: FailureCode, message: string) {
     super(message)
+    this.code = code
   }
 }
 

@@ -6,15 +6,17 @@ import type { OutboxEntry } from '../outbox/outboxStore.ts'
 import type { FrameMessage } from './messages.ts'
 
 export class FrameOutbox implements ActionOutbox {
+  readonly tab: string
+  private readonly post: (message: FrameMessage) => void
   readonly #open = new Map<string, OutboxEntry>()
   readonly #listeners = new Set<(changed: readonly OutboxEntry[]) => void>()
   #nextNumber = 0
 
   /** @param tab the owner under which the page reports this frame's own actions */
-  constructor(
-    readonly tab: string,
-    private readonly post: (message: FrameMessage) => void
-  ) {}
+  constructor(tab: string, post: (message: FrameMessage) => void) {
+    this.tab = tab
+    this.post = post
+  }
 
   get open(): OutboxEntry[] {
     return [...this.#open.values()]

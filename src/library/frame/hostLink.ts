@@ -15,6 +15,7 @@ const slicesOf = ({ status, members }: Partial<RoomFacts>): Slices =>
   ({ ...(status && { status }), ...(members && { agents: members }) }) as Slices
 
 export class HostLink {
+  private readonly port: MessagePort
   readonly place: FramePlace
   readonly feed: SliceFeed
   readonly outbox: FrameOutbox
@@ -31,10 +32,8 @@ export class HostLink {
     })
   }
 
-  private constructor(
-    private readonly port: MessagePort,
-    { place, owner, facts, entries }: Welcome
-  ) {
+  private constructor(port: MessagePort, { place, owner, facts, entries }: Welcome) {
+    this.port = port
     this.place = place
     this.head = facts.head
     this.feed = new SliceFeed({ ...slicesOf(facts), status: facts.status })

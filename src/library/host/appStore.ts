@@ -27,15 +27,15 @@ export function memoryStore(initial: StoredEntries = []): AppStore {
 
 /** Keeps the copy in one document of a frame equal to the store. */
 export class StoreLink {
+  private readonly store: AppStore
+  private readonly post: (message: StoredMessage) => void
   readonly close: () => void
   #lastSave = 0
 
   /** @param handedOver the contents that the document has started with */
-  constructor(
-    private readonly store: AppStore,
-    handedOver: StoredEntries,
-    private readonly post: (message: StoredMessage) => void
-  ) {
+  constructor(store: AppStore, handedOver: StoredEntries, post: (message: StoredMessage) => void) {
+    this.store = store
+    this.post = post
     this.close = store.subscribe?.(() => this.#postContents()) ?? (() => undefined)
     this.#correct(handedOver)
   }

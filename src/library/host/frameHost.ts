@@ -78,6 +78,8 @@ export interface FrameHostInit {
 }
 
 export class FrameHost {
+  private readonly port: MessagePort
+  private readonly init: FrameHostInit
   readonly #owner = randomId()
   readonly #readers = new Map<number, AbortController>()
   readonly #waitingReaders = new Set<number>()
@@ -90,10 +92,9 @@ export class FrameHost {
   #sent: { members: readonly Member[]; mask: string | null } | null = null
   #isClosed = false
 
-  constructor(
-    private readonly port: MessagePort,
-    private readonly init: FrameHostInit
-  ) {
+  constructor(port: MessagePort, init: FrameHostInit) {
+    this.port = port
+    this.init = init
     void this.#welcome()
   }
 

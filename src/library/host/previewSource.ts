@@ -6,11 +6,13 @@ import { PreviewList } from '../frame/previewList.ts'
 import type { AppSource } from './appSource.ts'
 
 export class PreviewSource implements AppSource {
+  private readonly base: AppSource
   readonly outbox = null
   readonly follow: FollowChannel
   readonly #list = new PreviewList()
 
-  constructor(private readonly base: AppSource) {
+  constructor(base: AppSource) {
+    this.base = base
     this.follow = (...args) => base.follow(...args)
   }
 

@@ -48,6 +48,9 @@ function pageUpTo(page: ChannelPage, lastHeight: number): ChannelPage {
 }
 
 export class ServerSource implements AppSource {
+  private readonly server: URL
+  facts: RoomFacts
+  private readonly lastHeight: () => number
   readonly outbox = null
   readonly #listeners = new Set<() => void>()
 
@@ -71,11 +74,11 @@ export class ServerSource implements AppSource {
     return null
   }
 
-  private constructor(
-    private readonly server: URL,
-    public facts: RoomFacts,
-    private readonly lastHeight: () => number
-  ) {}
+  private constructor(server: URL, facts: RoomFacts, lastHeight: () => number) {
+    this.server = server
+    this.facts = facts
+    this.lastHeight = lastHeight
+  }
 
   onFacts(listener: () => void): () => void {
     this.#listeners.add(listener)

@@ -28,12 +28,15 @@ export const NONCE_UNKNOWN: ApiFailure = {
 export type AskNextNonce = (publicKey: string) => Promise<number | null>
 
 export class EarlierRun {
+  private readonly askNextNonce: AskNextNonce
   #startHeight: number | null = null
   #lastBlock = { height: -1, seenAt: 0 }
   #lowestNonce: number | null = null
   #isChecking = false
 
-  constructor(private readonly askNextNonce: AskNextNonce) {}
+  constructor(askNextNonce: AskNextNonce) {
+    this.askNextNonce = askNextNonce
+  }
 
   /** No transaction of an earlier run has this nonce or a higher one. It is null until the node knows one. */
   get lowestNonce(): number | null {

@@ -34,12 +34,15 @@ class Chain {
 
 /** A node that signs, journals and sends as a real one does. It refuses the text `bad`. */
 class FakeNode {
+  private readonly chain: Chain
   readonly journal = new Map<string, SignedTransaction>()
   nextNonce = 0
   /** Runs between a signature and its return. */
   afterSigning = async (): Promise<unknown> => undefined
 
-  constructor(private readonly chain: Chain) {}
+  constructor(chain: Chain) {
+    this.chain = chain
+  }
 
   status = () => ({ connection: null, divergence: null, room: { blockIntervalMs: 1000 } })
   subscribe = () => 0

@@ -39,6 +39,7 @@ export interface OutboxOptions {
 type EntryListener = (changed: readonly OutboxEntry[]) => void
 
 export class Outbox<Run extends SendingNode = SendingNode> {
+  private readonly listeners: NodeListeners<Run>
   readonly tab: string
   readonly #owner = randomId()
   readonly #store: OutboxStore
@@ -56,10 +57,8 @@ export class Outbox<Run extends SendingNode = SendingNode> {
   #unwatch: (() => void) | null = null
   #closing: Promise<void> | null = null
 
-  constructor(
-    private readonly listeners: NodeListeners<Run>,
-    { store, tab, askNextNonce, isUrgent = () => false }: OutboxOptions = {}
-  ) {
+  constructor(listeners: NodeListeners<Run>, { store, tab, askNextNonce, isUrgent = () => false }: OutboxOptions = {}) {
+    this.listeners = listeners
     const repeat = (): void => void this.refresh()
     this.tab = tab ?? 'only'
     this.#store = store ?? new PrivateOutboxStore()

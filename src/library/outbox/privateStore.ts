@@ -8,6 +8,7 @@ export interface OutboxContents {
 }
 
 export class PrivateOutboxStore implements OutboxStore {
+  private readonly save?: (contents: OutboxContents) => Promise<void>
   #contents: OutboxContents
   #lastCall: Promise<unknown> = Promise.resolve()
   #isClosed = false
@@ -15,8 +16,9 @@ export class PrivateOutboxStore implements OutboxStore {
   /** @param save makes the contents durable. A change takes effect only if it succeeds. */
   constructor(
     contents: OutboxContents = { head: EMPTY_HEAD, open: [] },
-    private readonly save?: (contents: OutboxContents) => Promise<void>
+    save?: (contents: OutboxContents) => Promise<void>
   ) {
+    this.save = save
     this.#contents = contents
   }
 

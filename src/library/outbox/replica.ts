@@ -28,6 +28,8 @@ export interface ReplicaListener {
 }
 
 export class OutboxReplica {
+  private readonly store: OutboxStore
+  private readonly listener: ReplicaListener
   readonly #open = new Map<string, OutboxEntry>()
   /** The keys of the open entries that the store does not have yet. */
   readonly #unstored = new Set<string>()
@@ -36,10 +38,10 @@ export class OutboxReplica {
   #hasReportedError = false
   #prunedBelow = 0
 
-  constructor(
-    private readonly store: OutboxStore,
-    private readonly listener: ReplicaListener
-  ) {}
+  constructor(store: OutboxStore, listener: ReplicaListener) {
+    this.store = store
+    this.listener = listener
+  }
 
   get open(): OutboxEntry[] {
     return [...this.#open.values()]

@@ -46,11 +46,13 @@ interface Candidate {
 }
 
 export class OutboxSigner {
+  private readonly host: SignerHost
   /** Whether other nodes sign with this key, so that the node's journal alone cannot choose a nonce. */
   readonly isKeyShared: boolean
   readonly #registration = new RegistrationWait()
 
-  constructor(private readonly host: SignerHost) {
+  constructor(host: SignerHost) {
+    this.host = host
     this.isKeyShared = host.isStoreShared || host.earlierRun !== null
   }
 

@@ -24,9 +24,12 @@ export interface WaitingSubmission {
 }
 
 export class WaitingSubmissions {
+  private readonly onOverdue: () => void
   readonly #waiting = new Set<WaitingSubmission>()
 
-  constructor(private readonly onOverdue: () => void) {}
+  constructor(onOverdue: () => void) {
+    this.onOverdue = onOverdue
+  }
 
   /** Oldest first. */
   get all(): WaitingSubmission[] {

@@ -28,9 +28,12 @@ export class AgentIndex {
 
 /** Stores one timestamp in milliseconds per agent. The default is -Infinity. */
 export class AgentTimes {
+  readonly agentIndex: AgentIndex
   readonly #times: number[] = []
 
-  constructor(readonly agentIndex: AgentIndex) {}
+  constructor(agentIndex: AgentIndex) {
+    this.agentIndex = agentIndex
+  }
 
   get(agent: string): number {
     return this.#times[this.agentIndex.numbers.get(agent) ?? -1] ?? -Infinity

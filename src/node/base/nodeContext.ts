@@ -62,6 +62,11 @@ interface PendingRequest extends SentRequest {
 }
 
 export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> {
+  readonly rules: ChainRules
+  readonly signer: Signer
+  readonly tree: BlockTree
+  readonly rounds: RankedRounds
+  now: number
   readonly mempool: Mempool
   readonly peers = new PeerBook()
   /** When each agent was last seen, on the clock that the room's validators share (room time). */
@@ -122,15 +127,20 @@ export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRe
    *   share
    */
   constructor(
-    readonly rules: ChainRules,
-    readonly signer: Signer,
-    readonly tree: BlockTree,
-    readonly rounds: RankedRounds,
-    public now: number,
+    rules: ChainRules,
+    signer: Signer,
+    tree: BlockTree,
+    rounds: RankedRounds,
+    now: number,
     limits?: MempoolLimits,
     sharedIndex?: AgentIndex
   ) {
     super()
+    this.rules = rules
+    this.signer = signer
+    this.tree = tree
+    this.rounds = rounds
+    this.now = now
     const agentIndex = sharedIndex ?? new AgentIndex()
     // An agent that this node misses may be present for another node that shares the index.
     this.#forgetAtSize = sharedIndex === undefined ? MIN_AGENTS_TO_FORGET : Infinity

@@ -15,13 +15,15 @@ import { cachedHex } from '#core/encoding/bytes'
 import { isQuorum } from '#core/state/worldState'
 
 export class QuorumTimestamp {
+  readonly tree: BlockTree
+  readonly rounds: RankedRounds
   /** The value is read for every input, but changes only with the round or its proposals. */
   #cached = { round: 0, proposals: 0, timestamp: 0 }
 
-  constructor(
-    readonly tree: BlockTree,
-    readonly rounds: RankedRounds
-  ) {}
+  constructor(tree: BlockTree, rounds: RankedRounds) {
+    this.tree = tree
+    this.rounds = rounds
+  }
 
   /** The timestamp, or 0 if there is none. */
   get value(): number {

@@ -63,6 +63,7 @@ const APPROXIMATION_SLOTS = 3
 const [CLOCK, FINAL_HEIGHT, AHEAD, AT, SAMPLE_LENGTH] = [0, 1, 2, 3, 4]
 
 export class RoomClock {
+  readonly agentIndex: AgentIndex
   /** The samples of all agents, in the order of the agent index. */
   readonly #samples: number[] = []
   /** The validators' median time minus the local clock, in milliseconds. */
@@ -88,7 +89,9 @@ export class RoomClock {
   /** The sender of the last accepted sample. */
   #lastSender = ''
 
-  constructor(readonly agentIndex = new AgentIndex()) {}
+  constructor(agentIndex = new AgentIndex()) {
+    this.agentIndex = agentIndex
+  }
 
   /** Room time minus the local clock, in milliseconds. */
   get ahead(): number {

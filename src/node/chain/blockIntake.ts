@@ -30,15 +30,22 @@ export interface OrphanLimits {
 }
 
 export class BlockIntake {
+  readonly context: NodeContext
+  readonly checkpoints: RecoveryCheckpoints
+  readonly limits: OrphanLimits
   readonly #orphans = new Map<string, Orphan>()
   /** Blocks that were announced without a body, and the peer that announced each. */
   readonly #bodiless = new Map<string, { height: number; from: PeerId }>()
 
   constructor(
-    readonly context: NodeContext,
-    readonly checkpoints: RecoveryCheckpoints,
-    readonly limits: OrphanLimits = { blocks: MAX_ORPHANS, parentsPerProposer: MAX_PARENTS_PER_PROPOSER }
-  ) {}
+    context: NodeContext,
+    checkpoints: RecoveryCheckpoints,
+    limits: OrphanLimits = { blocks: MAX_ORPHANS, parentsPerProposer: MAX_PARENTS_PER_PROPOSER }
+  ) {
+    this.context = context
+    this.checkpoints = checkpoints
+    this.limits = limits
+  }
 
   get orphanCount(): number {
     return this.#orphans.size

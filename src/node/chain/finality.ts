@@ -28,6 +28,8 @@ import { socialTransactionsForFeed } from '../base/socialTransactions.ts'
 const keyOf = ({ kind, hash, parent }: VoteRow): string => `${kind}/${hash}/${parent}`
 
 export class Finality {
+  readonly context: NodeContext
+  readonly checkpoints: RecoveryCheckpoints
   /** Hashes of the blocks that are stored but not yet final. */
   readonly #stored = new Set<string>()
   /** The blocks that are being written with each vote record. */
@@ -40,11 +42,9 @@ export class Finality {
   /** The block that `storeCheckpoint` last wrote as final, ahead of the tree. */
   #checkpointed: BlockEntry | null = null
 
-  constructor(
-    readonly context: NodeContext,
-    readonly checkpoints: RecoveryCheckpoints,
-    stored: Stored | null
-  ) {
+  constructor(context: NodeContext, checkpoints: RecoveryCheckpoints, stored: Stored | null) {
+    this.context = context
+    this.checkpoints = checkpoints
     for (const block of stored?.blocks ?? []) this.#stored.add(block.hash)
     if (stored !== null) restoreCheckpointLabels(context.tree, stored)
   }

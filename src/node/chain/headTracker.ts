@@ -10,12 +10,14 @@ import type { NodeContext } from '../base/nodeContext.ts'
 import { heartbeatLag } from '../transactions/ownTransactions.ts'
 
 export class HeadTracker {
+  readonly context: NodeContext
+  readonly contact: PeerContact
   #stalled = false
 
-  constructor(
-    readonly context: NodeContext,
-    readonly contact: PeerContact
-  ) {}
+  constructor(context: NodeContext, contact: PeerContact) {
+    this.context = context
+    this.contact = contact
+  }
 
   get stalled(): boolean {
     return this.#stalled

@@ -34,12 +34,14 @@ import type { FinalPointer } from '../ports.ts'
 const MAX_PENDING = HEIGHT_WINDOW
 
 export class RecoveryCheckpoints {
+  readonly context: NodeContext
   /** Only `#change` replaces the state. */
   #state: CheckpointState
   /** The checkpoints that arrived too early to take effect, keyed by the hash of their block. */
   readonly #pending = new Map<string, { height: number; transaction: Transaction }>()
 
-  constructor(readonly context: NodeContext) {
+  constructor(context: NodeContext) {
+    this.context = context
     this.#state = { applied: null, own: null, newestHeight: context.tree.final.height }
   }
 

@@ -6,6 +6,7 @@ import type { ChannelHead } from '#core/channels/schema'
 const MESSAGE_OVERHEAD_BYTES = 600
 
 export class ChannelLog {
+  head: ChannelHead
   /** In ascending order, each with the number of its first message. */
   #batches: { first: number; signed: SignedBatch }[] = []
   /** An estimate of the memory that the batches take. */
@@ -14,7 +15,9 @@ export class ChannelLog {
   searchAt = 0
 
   /** @param head the channel after its newest batch */
-  constructor(public head: ChannelHead) {}
+  constructor(head: ChannelHead) {
+    this.head = head
+  }
 
   /** The number of the first message that the log holds. */
   get first(): number {

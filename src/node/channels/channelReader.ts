@@ -72,13 +72,16 @@ interface Step {
 type Done = (result: Result<ChannelStep>) => void
 
 export class ChannelReader {
+  private readonly source: ChannelSource
   /**
    * By channel and cursor. The failures stay with a download, or two peers that each send a good
    * first page could take turns for ever.
    */
   readonly #downloads = new Map<string, { download: Download; failures: Failures }>()
 
-  constructor(private readonly source: ChannelSource) {}
+  constructor(source: ChannelSource) {
+    this.source = source
+  }
 
   /**
    * Fetches one page of the messages after the cursor. If the result has `progress`, call it again with

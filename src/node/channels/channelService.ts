@@ -25,17 +25,20 @@ const SEARCH_RETRY_BLOCKS = 64
 export type ReadStoredBlocks = (channel: string, below: number, done: (blocks: readonly Block[]) => void) => void
 
 export class ChannelService {
+  private readonly tree: Pick<BlockTree, 'final' | 'get'>
+  private readonly readStored: ReadStoredBlocks
+  private readonly maxBytes: number
   /** By channel id in hex, the least recently read first. */
   readonly #logs = new Map<string, ChannelLog>()
   /** The readers that wait while the store is searched for a log's earlier batches. */
   readonly #waiting = new Map<ChannelLog, (() => void)[]>()
   #followedHeight = 0
 
-  constructor(
-    private readonly tree: Pick<BlockTree, 'final' | 'get'>,
-    private readonly readStored: ReadStoredBlocks,
-    private readonly maxBytes: number
-  ) {}
+  constructor(tree: Pick<BlockTree, 'final' | 'get'>, readStored: ReadStoredBlocks, maxBytes: number) {
+    this.tree = tree
+    this.readStored = readStored
+    this.maxBytes = maxBytes
+  }
 
   /** Call it whenever the final block may have changed. */
   follow(): void {

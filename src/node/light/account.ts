@@ -76,6 +76,8 @@ function paysItself(transaction: Transaction): boolean {
 }
 
 export class Account {
+  readonly context: LightContext
+  readonly name: string | null
   /**
    * This agent's latest proved record and the height of the proof, or null until a peer has
    * supplied a proof. `record` is null if the agent is not in the registry.
@@ -110,11 +112,9 @@ export class Account {
    * @param name the name to register under, or null to disable automatic registration
    * @param storedJournal the text of the latest `keepJournal` effect, which a full node may have written
    */
-  constructor(
-    readonly context: LightContext,
-    readonly name: string | null,
-    storedJournal?: string
-  ) {
+  constructor(context: LightContext, name: string | null, storedJournal?: string) {
+    this.context = context
+    this.name = name
     this.#intervalMs = context.genesis.config.blockIntervalMs
     this.#rejections = new RejectionWatch(context, {
       onRejected: (transaction, reason) => this.#cancel(transaction, reason),

@@ -26,6 +26,10 @@ const MAX_RECORDS = 1024
 const UNREGISTERED_BLOCKS = 64
 
 export class AgentDirectory {
+  readonly context: LightContext
+  readonly trust: TrustTracker
+  readonly lookups: LookupQueue
+  readonly shownKeys: () => string[]
   /** Whether a screen is visible. */
   isShown = false
   /** The records of all agents and the height of their proof, or null if the registry is large or unknown. */
@@ -39,12 +43,12 @@ export class AgentDirectory {
   #dueHeight = 0
 
   /** @param shownKeys returns the public keys (hex) that the screen has to name, most important first */
-  constructor(
-    readonly context: LightContext,
-    readonly trust: TrustTracker,
-    readonly lookups: LookupQueue,
-    readonly shownKeys: () => string[]
-  ) {}
+  constructor(context: LightContext, trust: TrustTracker, lookups: LookupQueue, shownKeys: () => string[]) {
+    this.context = context
+    this.trust = trust
+    this.lookups = lookups
+    this.shownKeys = shownKeys
+  }
 
   get(publicKey: string): AgentRecord | null {
     return this.#records.get(publicKey) ?? null

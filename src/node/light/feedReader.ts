@@ -19,16 +19,19 @@ interface Received {
 }
 
 export class FeedReader {
+  readonly context: LightContext
+  readonly trust: TrustTracker
+  readonly onApplied: (update: HeaderUpdate, now: number) => void
   #waiting: Received[] = []
   /** The height of the tip at which the waiting updates were last tried. */
   #triedAt = 0
 
   /** @param onApplied called for each update that has brought a new final block */
-  constructor(
-    readonly context: LightContext,
-    readonly trust: TrustTracker,
-    readonly onApplied: (update: HeaderUpdate, now: number) => void
-  ) {}
+  constructor(context: LightContext, trust: TrustTracker, onApplied: (update: HeaderUpdate, now: number) => void) {
+    this.context = context
+    this.trust = trust
+    this.onApplied = onApplied
+  }
 
   /** @returns false if the update does not fit the trusted chain, so that only requests can tell why */
   take(from: PeerId, update: HeaderUpdate, now: number): boolean {

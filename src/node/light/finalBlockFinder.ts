@@ -38,11 +38,15 @@ interface Wanted {
 }
 
 export class FinalBlockFinder {
-  constructor(
-    readonly context: LightContext,
-    readonly trust: TrustTracker,
-    readonly lookups: LookupQueue
-  ) {}
+  readonly context: LightContext
+  readonly trust: TrustTracker
+  readonly lookups: LookupQueue
+
+  constructor(context: LightContext, trust: TrustTracker, lookups: LookupQueue) {
+    this.context = context
+    this.trust = trust
+    this.lookups = lookups
+  }
 
   /** Calls `done` once, with null if no peer supplies the block. */
   find(height: number, done: (block: FinalBlock | null) => void): void {

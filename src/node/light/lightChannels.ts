@@ -26,14 +26,17 @@ interface Hint {
 }
 
 export class LightChannels implements ChannelSource {
+  private readonly context: LightContext
+  private readonly trust: TrustTracker
+  private readonly account: Account
   /** The latest hints, oldest first, with no block missing between them. */
   #hints: Hint[] = []
 
-  constructor(
-    private readonly context: LightContext,
-    private readonly trust: TrustTracker,
-    private readonly account: Account
-  ) {}
+  constructor(context: LightContext, trust: TrustTracker, account: Account) {
+    this.context = context
+    this.trust = trust
+    this.account = account
+  }
 
   noteHints({ header, ancestors, certificate, since, touched }: HeaderUpdate): void {
     const above = Math.max(since, header.height - ancestors.length - 1)

@@ -20,6 +20,8 @@ interface PendingRequest extends SentRequest {
 }
 
 export class LightContext extends Outbox<Exclude<LightEffect, SharedEffect>, PendingRequest> {
+  readonly genesis: Genesis
+  readonly signer: Signer
   readonly network: LightNetwork
   readonly peers = new PeerBook()
   /** The time of the input that is being handled. */
@@ -30,11 +32,10 @@ export class LightContext extends Outbox<Exclude<LightEffect, SharedEffect>, Pen
   feeder: PeerId | null = null
   #jitterState: number
 
-  constructor(
-    readonly genesis: Genesis,
-    readonly signer: Signer
-  ) {
+  constructor(genesis: Genesis, signer: Signer) {
     super()
+    this.genesis = genesis
+    this.signer = signer
     this.network = lightNetwork(genesis)
     this.#jitterState = signer.publicKey.subarray(0, 4).reduce((state, byte) => (state << 8) | byte, 0) | 1
   }

@@ -69,15 +69,24 @@ function peerFailure(code: Uint8Array): Failure {
 const subjectBytes = (subject: Subject): Uint8Array => utf8(formatSubject(subject))
 
 export class LookupQueue {
+  readonly context: LightContext
+  readonly trust: TrustTracker
+  readonly rules: ChainRules
+  readonly verify: (check: SignatureCheck) => boolean
   readonly #waiting: Lookup[] = []
   #isComparing = false
 
   constructor(
-    readonly context: LightContext,
-    readonly trust: TrustTracker,
-    readonly rules: ChainRules,
-    readonly verify: (check: SignatureCheck) => boolean
-  ) {}
+    context: LightContext,
+    trust: TrustTracker,
+    rules: ChainRules,
+    verify: (check: SignatureCheck) => boolean
+  ) {
+    this.context = context
+    this.trust = trust
+    this.rules = rules
+    this.verify = verify
+  }
 
   /**
    * Starts a lookup. If the queue is full, `done` is called immediately with `busy`.

@@ -31,6 +31,10 @@ const REGISTRATION_BLOCKS = 8
 const MAX_RETRY_INTERVALS = 16
 
 export class OwnState {
+  readonly context: LightContext
+  readonly trust: TrustTracker
+  readonly lookups: LookupQueue
+  readonly account: Account
   /** The latest proved configuration, or the genesis configuration before the first proof. */
   config: ChainConfig
   /** When a follower next requests its record. */
@@ -47,12 +51,11 @@ export class OwnState {
   #refreshHeight = Infinity
   #configHeight = 0
 
-  constructor(
-    readonly context: LightContext,
-    readonly trust: TrustTracker,
-    readonly lookups: LookupQueue,
-    readonly account: Account
-  ) {
+  constructor(context: LightContext, trust: TrustTracker, lookups: LookupQueue, account: Account) {
+    this.context = context
+    this.trust = trust
+    this.lookups = lookups
+    this.account = account
     this.config = context.genesis.config
   }
 

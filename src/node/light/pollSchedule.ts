@@ -17,12 +17,15 @@ const BACK_OFF = { following: { after: 1, upTo: 16 }, polling: { after: 6, upTo:
 const POLLS_IN_SILENCE = 2
 
 export class PollSchedule {
+  readonly context: LightContext
   /** When the next poll is due. */
   at = 0
   /** The polls since the last new final block. */
   #idlePolls = 0
 
-  constructor(readonly context: LightContext) {}
+  constructor(context: LightContext) {
+    this.context = context
+  }
 
   notePoll(now: number, intervalMs: number): void {
     const { after, upTo } = this.context.isFollowing ? BACK_OFF.following : BACK_OFF.polling

@@ -48,6 +48,7 @@ interface BlockRef {
 const isAboutMeme = ({ transaction: { kind } }: SocialActivity): boolean => kind === TX_MEME || kind === TX_REACT
 
 export class RecentBlocks {
+  readonly context: LightContext
   /** True while the UI shows social activity. */
   isWatched = false
   /** The collected social transactions, oldest first. */
@@ -63,7 +64,9 @@ export class RecentBlocks {
   #backfillFrom: BlockRef | null = null
   #backfillAttempts = 0
 
-  constructor(readonly context: LightContext) {}
+  constructor(context: LightContext) {
+    this.context = context
+  }
 
   /**
    * Requests any new blocks from the peer. If there are none, it requests older blocks instead. It

@@ -32,15 +32,17 @@ interface Listener {
 const reasonFor = (code: string | null): Failure => fail(STATE_ERRORS.find(known => known === code) ?? 'rejected')
 
 export class RejectionWatch {
+  private readonly context: LightContext
+  private readonly listener: Listener
   /** The height since which every reply has rejected a transaction. */
   readonly #rejectedSince = new WeakMap<Transaction, number>()
   #quietUntil = 0
   #lastPeer: PeerId | null = null
 
-  constructor(
-    private readonly context: LightContext,
-    private readonly listener: Listener
-  ) {}
+  constructor(context: LightContext, listener: Listener) {
+    this.context = context
+    this.listener = listener
+  }
 
   /**
    * Call this for each new final height at which the backlog has not moved.

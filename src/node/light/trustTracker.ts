@@ -42,6 +42,8 @@ const OTHER_HISTORY = fail('other-history', 'the peer has finalised different bl
 type SyncCallback = (failure: Failure | null) => void
 
 export class TrustTracker {
+  readonly context: LightContext
+  readonly checkpoint: Checkpoint | null
   headerChain: HeaderChain
   /**
    * True once the node has a root of trust: genesis, or the checkpoint after its header has
@@ -77,11 +79,9 @@ export class TrustTracker {
    * @param checkpoint the trusted checkpoint, or null to start from genesis
    * @param steps headers stored by an earlier run, which are checked again
    */
-  constructor(
-    readonly context: LightContext,
-    readonly checkpoint: Checkpoint | null,
-    steps: readonly StateHeader[]
-  ) {
+  constructor(context: LightContext, checkpoint: Checkpoint | null, steps: readonly StateHeader[]) {
+    this.context = context
+    this.checkpoint = checkpoint
     this.headerChain = new HeaderChain(context.network, genesisTrust(context.genesis))
     this.isBootstrapped = checkpoint === null
     for (const step of steps) if (!this.isBootstrapped) this.#bootstrapFrom(step)

@@ -28,12 +28,15 @@ interface Rung {
 }
 
 export class HeaderLadder {
+  readonly features: Pick<Features, 'thinnedHeaders'>
   readonly #rungs: Rung[] = []
   #top: TrustedState | null = null
   /** The sets since the header below the top one, or null if the top one is permanent. */
   #skipped: ValidatorSet[] | null = null
 
-  constructor(readonly features: Pick<Features, 'thinnedHeaders'>) {}
+  constructor(features: Pick<Features, 'thinnedHeaders'>) {
+    this.features = features
+  }
 
   /** The state of the highest header. */
   get top(): TrustedState | null {

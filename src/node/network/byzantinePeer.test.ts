@@ -45,6 +45,7 @@ UNIVERSAL_SIGNATURE[0] = 1
 
 /** A single node whose inputs the test supplies. Its vote records are stored immediately. */
 class Victim {
+  readonly network: TestNetwork
   readonly core: NodeCore
   now = TEST_TIME
   readonly effects: Effect[] = []
@@ -53,11 +54,8 @@ class Victim {
   /** The number of effects that `run` has processed. */
   #processed = 0
 
-  constructor(
-    readonly network: TestNetwork,
-    self: number,
-    peers: readonly string[] = [ADVERSARY, HONEST_PEER]
-  ) {
+  constructor(network: TestNetwork, self: number, peers: readonly string[] = [ADVERSARY, HONEST_PEER]) {
+    this.network = network
     const opened = NodeCore.open({ genesis: network.genesis, signer: signerAt(self), name: null }, null, TEST_TIME)
     if (!opened.ok) throw new Error(opened.detail)
     this.core = opened.value

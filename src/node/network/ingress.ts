@@ -163,6 +163,10 @@ export interface ParsableMessage<N extends Message['kind']> {
  * is needed. The results are cached and shared between nodes, so callers must not modify them.
  */
 export class LazyMessage<N extends Message['kind']> implements ParsableMessage<N> {
+  readonly networkId: Uint8Array
+  readonly bytes: Uint8Array
+  readonly allowed: readonly N[]
+  readonly known?: KnownTransactions
   #decoded: Result<MessageOf<N>> | null = null
   #opened: OpenedMessage<N> | Rejection | null = null
 
@@ -171,12 +175,12 @@ export class LazyMessage<N extends Message['kind']> implements ParsableMessage<N
    * @param known lets the message reuse the receiver's verified transactions. Such an instance must
    *   not be shared with other nodes.
    */
-  constructor(
-    readonly networkId: Uint8Array,
-    readonly bytes: Uint8Array,
-    readonly allowed: readonly N[],
-    readonly known?: KnownTransactions
-  ) {}
+  constructor(networkId: Uint8Array, bytes: Uint8Array, allowed: readonly N[], known?: KnownTransactions) {
+    this.networkId = networkId
+    this.bytes = bytes
+    this.allowed = allowed
+    this.known = known
+  }
 
   get size(): number {
     return this.bytes.length

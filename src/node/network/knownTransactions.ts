@@ -14,7 +14,11 @@ const DUPLICATE = fail('duplicate')
 const NONCE_USED = fail('nonce-used')
 
 export class KnownTransactions {
-  constructor(readonly chain: { readonly mempool: Mempool; readonly tree: Pick<BlockTree, 'final'> }) {}
+  readonly chain: { readonly mempool: Mempool; readonly tree: Pick<BlockTree, 'final'> }
+
+  constructor(chain: { readonly mempool: Mempool; readonly tree: Pick<BlockTree, 'final'> }) {
+    this.chain = chain
+  }
 
   /**
    * Returns why the mempool would refuse a transaction even if its signature were valid, or null.

@@ -42,6 +42,7 @@ const CATCH_UP_WAIT_SLOTS = 12
 const PEER_WAIT_SLOTS = 3
 
 export class PeerContact {
+  readonly context: NodeContext
   readonly #poller: RoundPoller
   #presenceSentAt = -Infinity
   #presenceAt = 0
@@ -60,10 +61,8 @@ export class PeerContact {
    */
   #awaitingPeersSince: number | null
 
-  constructor(
-    readonly context: NodeContext,
-    now: number
-  ) {
+  constructor(context: NodeContext, now: number) {
+    this.context = context
     this.#poller = new RoundPoller(context, this)
     this.#awaitingPeersSince = this.#hasQuorumAlone() ? now : null
   }

@@ -23,9 +23,11 @@ const LATE_SLOTS = 4
 const MIN_SPACING_SLOTS = 3
 
 export class PresenceFilter {
+  readonly context: NodeContext
   #forwardedAt: AgentTimes
 
-  constructor(readonly context: NodeContext) {
+  constructor(context: NodeContext) {
+    this.context = context
     this.#forwardedAt = new AgentTimes(context.lastSeen.agentIndex)
   }
 

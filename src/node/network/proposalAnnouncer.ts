@@ -18,10 +18,13 @@ import { announceOf, isReserveProposal } from './replies.ts'
 const MAX_HOLD_SLOTS = 2
 
 export class ProposalAnnouncer {
+  readonly context: NodeContext
   /** At most one block per parent in the current round (R6). */
   #held: BlockEntry[] = []
 
-  constructor(readonly context: NodeContext) {}
+  constructor(context: NodeContext) {
+    this.context = context
+  }
 
   /** Announces a stored block of this node, now or from `announceDue`. */
   add(entry: BlockEntry): void {

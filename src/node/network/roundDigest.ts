@@ -73,13 +73,12 @@ function bitmapOf(votes: readonly Vote[], indices: ReadonlyMap<string, number>):
 
 /** Tells from a peer's digest what would be of use to that peer. */
 export class PeerGaps {
+  readonly rounds: RankedRounds
   readonly #blocks: ReadonlySet<string>
   readonly #ballots: ReadonlyMap<string, Uint8Array>
 
-  constructor(
-    readonly rounds: RankedRounds,
-    { blocks, ballots }: RoundDigest
-  ) {
+  constructor(rounds: RankedRounds, { blocks, ballots }: RoundDigest) {
+    this.rounds = rounds
     this.#blocks = new Set(blocks.map(hash => toHex(hash)))
     this.#ballots = new Map(ballots.map(ballot => [keyOf(ballot), ballot.voters]))
   }

@@ -36,6 +36,8 @@ interface Contact {
 }
 
 export class RoundPoller {
+  readonly context: NodeContext
+  readonly contact: Contact
   #pollAt = 0
   /** The delay between the last poll and the next. */
   #backoffMs = 0
@@ -57,10 +59,10 @@ export class RoundPoller {
   /** When a poll was last answered within a slot, which is the assumed bound on a round trip. */
   #promptAt = -Infinity
 
-  constructor(
-    readonly context: NodeContext,
-    readonly contact: Contact
-  ) {}
+  constructor(context: NodeContext, contact: Contact) {
+    this.context = context
+    this.contact = contact
+  }
 
   /** Lets the next poll go out as soon as the round is overdue. */
   pollSoon(): void {

@@ -37,11 +37,11 @@ export interface PlotFolder {
 }
 
 export class PlotError extends Error {
-  constructor(
-    readonly code: 'storage-full' | 'plot-busy' | 'no-plot' | 'newer-plot' | 'storage-denied',
-    message: string
-  ) {
+  readonly code: 'storage-full' | 'plot-busy' | 'no-plot' | 'newer-plot' | 'storage-denied'
+
+  constructor(code: 'storage-full' | 'plot-busy' | 'no-plot' | 'newer-plot' | 'storage-denied', message: string) {
     super(message)
+    this.code = code
   }
 }
 

@@ -35,6 +35,7 @@ interface AttemptPosition {
 }
 
 export class Production {
+  readonly defaultPersonality: Personality | null
   #config: ProducerConfig = DEFAULT_CONFIG
   #decision: { height: number; decision: Decision } | null = null
   #heldBack: ReadonlySet<string> = new Set()
@@ -46,7 +47,9 @@ export class Production {
    * @param defaultPersonality the traits by which the node judges blocks if the configuration names
    *   none. With null, the node does not judge blocks by default.
    */
-  constructor(readonly defaultPersonality: Personality | null) {}
+  constructor(defaultPersonality: Personality | null) {
+    this.defaultPersonality = defaultPersonality
+  }
 
   get config(): ProducerConfig {
     return this.#config

@@ -20,6 +20,9 @@ import type { OwnTransactions } from '../transactions/ownTransactions.ts'
 const SEED_BYTES = 8
 
 export class ShareSubmitter {
+  readonly context: NodeContext
+  readonly own: OwnTransactions
+  readonly proofs: ProofCache
   /** The hash of the head whose proof-of-space challenge has already been handled. */
   #answeredHead = ''
   /**
@@ -30,11 +33,11 @@ export class ShareSubmitter {
   #lastChallenge: { head: string; challenge: Uint8Array } | null = null
   #plotsUnresponsive = false
 
-  constructor(
-    readonly context: NodeContext,
-    readonly own: OwnTransactions,
-    readonly proofs: ProofCache
-  ) {}
+  constructor(context: NodeContext, own: OwnTransactions, proofs: ProofCache) {
+    this.context = context
+    this.own = own
+    this.proofs = proofs
+  }
 
   /**
    * Submits this agent's proofs of disk space when a new challenge is known. Call this whenever the

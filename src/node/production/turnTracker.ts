@@ -15,15 +15,17 @@ import { ProofOfSync } from './proofOfSync.ts'
 import type { SyncFacts } from './proofOfSync.ts'
 
 export class TurnTracker {
+  readonly context: NodeContext
+  readonly production: Production
   readonly sync = new ProofOfSync()
   readonly claims = new ClaimLedger()
   /** The last round that `emitNextTurn` has handled. */
   #announcedRound = 0
 
-  constructor(
-    readonly context: NodeContext,
-    readonly production: Production
-  ) {}
+  constructor(context: NodeContext, production: Production) {
+    this.context = context
+    this.production = production
+  }
 
   observe(now: number): void {
     if (!this.sync.isDue(now)) return

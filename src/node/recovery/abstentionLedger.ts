@@ -18,6 +18,8 @@ const isAfter = (a: GoodbyeId, b: GoodbyeId | undefined): boolean =>
 
 /** The abstentions that the authority has received, keyed by the validator's public key in hex. */
 export class AbstentionLedger {
+  readonly genesis: Genesis
+  readonly releasedUpTo: number
   readonly #abstentions = new Map<string, AbstentionRange & GoodbyeId>()
   /**
    * A validator that leaves the room commits to stop voting. If it returns, the authority releases
@@ -31,10 +33,10 @@ export class AbstentionLedger {
    *   released. It therefore ignores every leaving validator's abstention that expires at or below
    *   this height.
    */
-  constructor(
-    readonly genesis: Genesis,
-    readonly releasedUpTo: number
-  ) {}
+  constructor(genesis: Genesis, releasedUpTo: number) {
+    this.genesis = genesis
+    this.releasedUpTo = releasedUpTo
+  }
 
   /**
    * Records a validator's commitment to stop voting.

@@ -116,6 +116,10 @@ interface ForcedRestart {
 }
 
 export class RecoveryCoordinator {
+  readonly context: NodeContext
+  readonly checkpoints: RecoveryCheckpoints
+  readonly own: OwnAbstention
+  readonly options: RecoveryOptions
   protected readonly ledger: AbstentionLedger
   readonly #restartTimer: ForcedRestartTimer
   readonly #seatReturn: SeatReturn
@@ -144,12 +148,16 @@ export class RecoveryCoordinator {
   #markerAt = 0
 
   constructor(
-    readonly context: NodeContext,
-    readonly checkpoints: RecoveryCheckpoints,
-    readonly own: OwnAbstention,
-    readonly options: RecoveryOptions,
+    context: NodeContext,
+    checkpoints: RecoveryCheckpoints,
+    own: OwnAbstention,
+    options: RecoveryOptions,
     rows: readonly VoteRow[]
   ) {
+    this.context = context
+    this.checkpoints = checkpoints
+    this.own = own
+    this.options = options
     this.#awakeSince = context.now
     this.#storedUpTo = Math.max(0, ...rows.filter(row => row.kind === 'rest').map(row => row.height))
     this.ledger = new AbstentionLedger(context.genesis, this.#storedUpTo)

@@ -2,6 +2,8 @@
 import type { NodeContext } from '../base/nodeContext.ts'
 
 export class ForcedRestartTimer {
+  readonly context: NodeContext
+  readonly timeoutMs: number
   /**
    * The time since which the room has been stuck while this node was connected to it. Like
    * `joinedAt`, it is a reading of the node's `AwakeClock`.
@@ -9,10 +11,10 @@ export class ForcedRestartTimer {
   #since: number | null = null
   #peers = { count: 0, joinedAt: -Infinity }
 
-  constructor(
-    readonly context: NodeContext,
-    readonly timeoutMs: number
-  ) {}
+  constructor(context: NodeContext, timeoutMs: number) {
+    this.context = context
+    this.timeoutMs = timeoutMs
+  }
 
   get isEnabled(): boolean {
     return this.timeoutMs !== Infinity

@@ -33,6 +33,7 @@ const REPEAT_MS = 600
 const MAX_REQUESTS = 16
 
 export class OwnAbstention {
+  readonly context: NodeContext
   /** The abstention recorded in the database. Only a stored abstention is signed (R6). */
   stored: AbstentionRange | null = null
   /** True once the user has left. */
@@ -54,7 +55,9 @@ export class OwnAbstention {
    */
   #requests: number[] = []
 
-  constructor(readonly context: NodeContext) {}
+  constructor(context: NodeContext) {
+    this.context = context
+  }
 
   restore(rows: readonly VoteRow[]): void {
     const { abstention, serial } = abstentionFromRows(rows)

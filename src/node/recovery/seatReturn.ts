@@ -12,10 +12,13 @@ import { weightOf } from './weightOf.ts'
 const QUIET_SLOTS = 2
 
 export class SeatReturn {
-  constructor(
-    readonly context: NodeContext,
-    readonly ledger: AbstentionLedger
-  ) {}
+  readonly context: NodeContext
+  readonly ledger: AbstentionLedger
+
+  constructor(context: NodeContext, ledger: AbstentionLedger) {
+    this.context = context
+    this.ledger = ledger
+  }
 
   get isWanted(): boolean {
     const { anchorLock, isAnchorSeated } = this.context.rounds

@@ -91,12 +91,14 @@ function voteOf({ tree }: NodeCore, state: WorldState, judge: Judge, facts: Eval
 }
 
 class Forecaster {
+  readonly core: NodeCore
   readonly state: WorldState
   readonly judges: Judge[]
   readonly unlisted: number
   readonly delaysVotes: boolean
 
-  constructor(readonly core: NodeCore) {
+  constructor(core: NodeCore) {
+    this.core = core
     const state = (this.state = latestState(core))
     const me = state.positionOf(core.publicKey)
     const audience = audienceOf(core, state)

@@ -15,14 +15,13 @@ type Backs = Lender['backs']
 
 /** Agents are identified by their registry positions. */
 export class NextDraw {
+  readonly state: WorldState
   readonly proposers: readonly AgentRecord[]
   readonly lenders: readonly Lender[]
   readonly #indexAt: ReadonlyMap<number, number>
 
-  private constructor(
-    readonly state: WorldState,
-    heartbeatTtl: number
-  ) {
+  private constructor(state: WorldState, heartbeatTtl: number) {
+    this.state = state
     this.proposers = settledAgents(state, heartbeatTtl)
     this.lenders = lendersOf(state, this.proposers)
     this.#indexAt = new Map(this.proposers.map(({ publicKey }, index) => [state.positionOf(publicKey)!, index]))

@@ -43,13 +43,12 @@ const MAX_OBSERVED_MEMES = 48
 const USER_REFUSAL_BLOCKS = 300
 
 export class SocialAgent {
+  readonly core: NodeCore
   readonly cycle: SocialCycle
   #height = -1
 
-  constructor(
-    readonly core: NodeCore,
-    allySearch?: AllySearch
-  ) {
+  constructor(core: NodeCore, allySearch?: AllySearch) {
+    this.core = core
     this.cycle = new SocialCycle(allySearch)
   }
 

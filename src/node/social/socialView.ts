@@ -43,15 +43,17 @@ const MAX_DRAMA_SHOWN = 40
 const MAX_OTHERS_FORECAST = 16
 
 export class SocialViewCache {
+  readonly core: NodeCore
+  readonly ledger: StandingsLedger
   #state: WorldState | null = null
   #ofState: Omit<SocialView, 'standings'> | null = null
   #view: SocialView | null = null
   readonly #weighings = new WeighingCache()
 
-  constructor(
-    readonly core: NodeCore,
-    readonly ledger = new StandingsLedger(core)
-  ) {}
+  constructor(core: NodeCore, ledger = new StandingsLedger(core)) {
+    this.core = core
+    this.ledger = ledger
+  }
 
   view(): SocialView {
     const state = latestState(this.core)

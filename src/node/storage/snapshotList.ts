@@ -8,6 +8,7 @@ import type { CommitBatch, NodeStore, StoredChunk, StoredSnapshot } from '../por
 type SnapshotView = StorageView['snapshots'][number]
 
 export class SnapshotList {
+  private readonly store: Pick<NodeStore, 'snapshots' | 'chunk' | 'certificate'>
   #view: SnapshotView[] = []
   /** The number of snapshots that have been written, and that number when the list was last read. */
   #written = 0
@@ -16,7 +17,9 @@ export class SnapshotList {
   /** The sizes of the stored chunks, by root. */
   readonly #chunkBytes = new Map<string, number>()
 
-  constructor(private readonly store: Pick<NodeStore, 'snapshots' | 'chunk' | 'certificate'>) {}
+  constructor(store: Pick<NodeStore, 'snapshots' | 'chunk' | 'certificate'>) {
+    this.store = store
+  }
 
   get view(): SnapshotView[] {
     return this.#view

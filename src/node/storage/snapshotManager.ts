@@ -66,6 +66,8 @@ interface WriteJob {
 }
 
 export class SnapshotManager {
+  readonly context: NodeContext
+  readonly prunes: boolean
   readonly network: LightNetwork
   /** The stored snapshots, newest first. */
   #retained: RetainedSnapshot[] = []
@@ -73,11 +75,9 @@ export class SnapshotManager {
   #job: WriteJob | null = null
 
   /** @param prunes whether to delete blocks below the oldest retained snapshot (role `full`) */
-  constructor(
-    readonly context: NodeContext,
-    readonly prunes: boolean,
-    stored: Stored | null
-  ) {
+  constructor(context: NodeContext, prunes: boolean, stored: Stored | null) {
+    this.context = context
+    this.prunes = prunes
     this.network = lightNetwork(context.genesis)
     const entry = stored?.snapshot === null || stored === null ? undefined : context.tree.get(stored.snapshot.hash)
     if (entry?.state != null)

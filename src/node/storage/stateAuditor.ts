@@ -21,15 +21,17 @@ const VALIDATE_EVERY_BLOCKS = 32
 const SLICE_MS = 8
 
 export class StateAuditor {
+  private readonly now: () => number
+  private readonly alarm: (text: string) => void
   #work: { height: number; expected: string; steps: Generator<void, Uint8Array> } | null = null
   #audited: WorldState | null = null
   #view: ValidationView = { checkedHeight: null, checks: 0, mismatch: null }
 
   /** @param alarm called once for each mismatch */
-  constructor(
-    private readonly now: () => number,
-    private readonly alarm: (text: string) => void
-  ) {}
+  constructor(now: () => number, alarm: (text: string) => void) {
+    this.now = now
+    this.alarm = alarm
+  }
 
   view(): ValidationView {
     return this.#view

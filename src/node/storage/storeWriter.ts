@@ -63,6 +63,10 @@ const isCertificatesOnly = (batch: CommitBatch): boolean =>
   )
 
 export class StoreWriter {
+  private readonly store: NodeStore
+  private readonly clock: Clock
+  private readonly isArchive: boolean
+  private readonly reporter: StoreReporter
   #queue: CommitBatch[] = []
   #writing: Promise<void> = Promise.resolve()
   #isWriting = false
@@ -89,12 +93,11 @@ export class StoreWriter {
    * @param clock a clock whose timers are cancelled when the node stops
    * @param isArchive true if no budget limits the number of stored blocks
    */
-  constructor(
-    private readonly store: NodeStore,
-    private readonly clock: Clock,
-    private readonly isArchive: boolean,
-    private readonly reporter: StoreReporter
-  ) {
+  constructor(store: NodeStore, clock: Clock, isArchive: boolean, reporter: StoreReporter) {
+    this.store = store
+    this.clock = clock
+    this.isArchive = isArchive
+    this.reporter = reporter
     this.#snapshots = new SnapshotList(store)
   }
 

@@ -29,9 +29,12 @@ interface Probe {
 }
 
 export class AncestryProbes {
+  readonly context: NodeContext
   #open: Probe[] = []
 
-  constructor(readonly context: NodeContext) {}
+  constructor(context: NodeContext) {
+    this.context = context
+  }
 
   add(peer: PeerId): void {
     if (!this.isOpen(peer))

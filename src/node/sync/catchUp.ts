@@ -49,6 +49,11 @@ interface BufferedRange {
 }
 
 export class CatchUp {
+  readonly context: NodeContext
+  readonly contact: PeerContact
+  readonly intake: BlockIntake
+  readonly checkpoints: RecoveryCheckpoints
+  readonly stateSync: StateSync
   /** The final height that this node is catching up to, or 0 if it is not behind. */
   #target = 0
   /** Ranges that arrived before the preceding range, keyed by the requested start height. */
@@ -64,12 +69,18 @@ export class CatchUp {
   readonly #bodyRequests = new Map<string, { times: number; at: number }>()
 
   constructor(
-    readonly context: NodeContext,
-    readonly contact: PeerContact,
-    readonly intake: BlockIntake,
-    readonly checkpoints: RecoveryCheckpoints,
-    readonly stateSync: StateSync
-  ) {}
+    context: NodeContext,
+    contact: PeerContact,
+    intake: BlockIntake,
+    checkpoints: RecoveryCheckpoints,
+    stateSync: StateSync
+  ) {
+    this.context = context
+    this.contact = contact
+    this.intake = intake
+    this.checkpoints = checkpoints
+    this.stateSync = stateSync
+  }
 
   get target(): number {
     return this.#target

@@ -12,9 +12,12 @@ const MAX_MESSAGE_BYTES = 2 * MAX_BLOCK_BYTES
 const REPEAT_SLOTS = 4
 
 export class FeedWriter {
+  readonly context: NodeContext
   #checkpoint: { transaction: Transaction; sentAt: number } | null = null
 
-  constructor(readonly context: NodeContext) {}
+  constructor(context: NodeContext) {
+    this.context = context
+  }
 
   /** @param certificate null if a recovery checkpoint has finalised the blocks */
   sendBlocks(finals: readonly BlockEntry[], certificate: Certificate | null): void {

@@ -42,6 +42,8 @@ const STALE_INTERVALS = 8
 const FULL_NODES_BY_HEARTBEAT = new AgentOrdering(agent => (hasLightMark(agent) ? null : agent.lastHeartbeat))
 
 export class FollowPolicy {
+  readonly context: NodeContext
+  readonly contact: Pick<PeerContact, 'hello'>
   /** The servers that send this node their feed. */
   servers: readonly PeerId[] = []
   readonly #mayFollow: boolean
@@ -66,10 +68,9 @@ export class FollowPolicy {
     return new Set(members.map(({ publicKey }) => cachedHex(publicKey)))
   })
 
-  constructor(
-    readonly context: NodeContext,
-    readonly contact: Pick<PeerContact, 'hello'>
-  ) {
+  constructor(context: NodeContext, contact: Pick<PeerContact, 'hello'>) {
+    this.context = context
+    this.contact = contact
     const { genesis, isRelay, publicKey } = context
     this.#mayFollow = genesis.committeeSize > 0 && !isRelay && !isAuthority(genesis, publicKey)
     this.#decidedAt = context.tree.final.header.timestamp

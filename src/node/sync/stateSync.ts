@@ -48,6 +48,8 @@ export interface StateSyncProgress extends SyncProgress {
 }
 
 export class StateSync {
+  readonly context: NodeContext
+  readonly isArchive: boolean
   #sync: SnapshotSync | null = null
   #chunksSince: number | null = null
   #doneBefore = 0
@@ -70,10 +72,9 @@ export class StateSync {
    * @param isArchive true to fetch blocks for as long as any peer has them, because state sync
    *   leaves a gap in the history
    */
-  constructor(
-    readonly context: NodeContext,
-    readonly isArchive = false
-  ) {
+  constructor(context: NodeContext, isArchive = false) {
+    this.context = context
+    this.isArchive = isArchive
     this.probes = new AncestryProbes(context)
   }
 

@@ -12,10 +12,13 @@ import { MAX_POLL_SPAN_MS } from './feedReader.ts'
 const SILENT_AFTER_MS = 2 * MAX_POLL_SPAN_MS
 
 export class WaitingNewcomers {
+  readonly context: NodeContext
   /** The latest hello of each, oldest first. */
   readonly #greetings = new Map<PeerId, { publicKey: Uint8Array; at: number }>()
 
-  constructor(readonly context: NodeContext) {}
+  constructor(context: NodeContext) {
+    this.context = context
+  }
 
   noteHello(from: PeerId, { publicKey }: Hello): void {
     const { isRelay, now, peers } = this.context

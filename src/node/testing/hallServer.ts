@@ -34,6 +34,7 @@ function throughWire(message: Message): { message: never; size: number } {
 }
 
 export class HallServer {
+  readonly hall: Hall
   readonly light: LightService
   readonly followers: HallFollower[] = []
   /** Every write of state headers, in order. */
@@ -45,7 +46,8 @@ export class HallServer {
   founderSigns: (height: number) => boolean = () => true
   #unfinalised: BlockEntry[] = []
 
-  constructor(readonly hall: Hall) {
+  constructor(hall: Hall) {
+    this.hall = hall
     this.now = hall.network.genesis.time
     this.light = this.reopen([])
   }
@@ -103,6 +105,7 @@ export class HallServer {
 }
 
 export class HallFollower {
+  readonly server: HallServer
   readonly core: LightCore
   /** The requests so far, each with the size of its reply. */
   readonly requests: { kind: RequestName; at: number; size: number }[] = []
@@ -118,11 +121,8 @@ export class HallFollower {
   #wakeAt = 0
 
   /** @param number the index of the node's key, which must be above those of the hall's members */
-  constructor(
-    readonly server: HallServer,
-    number: number,
-    options: Partial<LightOptions> = {}
-  ) {
+  constructor(server: HallServer, number: number, options: Partial<LightOptions> = {}) {
+    this.server = server
     const { genesis } = server.hall.network
     this.core = new LightCore({ genesis, signer: signerAt(number), name: null, ...options })
     server.followers.push(this)

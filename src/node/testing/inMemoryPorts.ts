@@ -10,6 +10,7 @@ import { TEST_TIME } from '#core/testing/network'
 const LATENCY_MS = 20
 
 export class TestClock implements Clock {
+  readonly settle: () => Promise<void>
   #now: number
   #timers: { at: number; callback: () => void }[] = []
 
@@ -17,10 +18,8 @@ export class TestClock implements Clock {
    * @param settle waits until pending promise callbacks have run
    * @param now the start time in milliseconds
    */
-  constructor(
-    readonly settle: () => Promise<void>,
-    now: number = TEST_TIME
-  ) {
+  constructor(settle: () => Promise<void>, now: number = TEST_TIME) {
+    this.settle = settle
     this.#now = now
   }
 
@@ -55,8 +54,11 @@ export class TestClock implements Clock {
 
 /** An in-memory network that delivers every message after a short delay. */
 export class Hub {
+  readonly clock: Clock
   readonly members = new Map<PeerId, NetworkHandlers>()
-  constructor(readonly clock: Clock) {}
+  constructor(clock: Clock) {
+    this.clock = clock
+  }
 
   member(peerId: PeerId): Network {
     const { members, clock } = this

@@ -38,6 +38,7 @@ export interface ClusterSetup {
 }
 
 export class TestCluster {
+  readonly setup: ClusterSetup
   now = TEST_TIME
   readonly stores: TestStore[] = []
   readonly cores: NodeCore[] = []
@@ -54,7 +55,8 @@ export class TestCluster {
   readonly #killed = new Set<number>()
   #queue: { at: number; run: () => void }[] = []
 
-  constructor(readonly setup: ClusterSetup) {
+  constructor(setup: ClusterSetup) {
+    this.setup = setup
     const { founders, guests = [], parameters } = setup
     this.network = createNetwork(founders, parameters)
     for (let i = 0; i < founders + guests.length; i++) {

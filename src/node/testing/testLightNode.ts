@@ -22,6 +22,10 @@ import type { TestCluster } from './testCluster.ts'
 export type Tamper = (peer: number, name: RequestName, bytes: Uint8Array) => Uint8Array | null
 
 export class TestLightNode {
+  readonly cluster: TestCluster
+  readonly number: number
+  readonly peers: readonly number[]
+  readonly tamper: Tamper
   readonly core: LightCore
   readonly events: LightEvent[] = []
   readonly done: Extract<LightEffect, { type: 'submitted' | 'lookedUp' | 'blockChecked' | 'blocksRead' }>[] = []
@@ -39,12 +43,16 @@ export class TestLightNode {
    * @param number the index of this node's key, which must differ from those of the cluster's nodes
    */
   constructor(
-    readonly cluster: TestCluster,
-    readonly number: number,
-    readonly peers: readonly number[],
+    cluster: TestCluster,
+    number: number,
+    peers: readonly number[],
     options: Partial<LightOptions> = {},
-    readonly tamper: Tamper = (_peer, _name, bytes) => bytes
+    tamper: Tamper = (_peer, _name, bytes) => bytes
   ) {
+    this.cluster = cluster
+    this.number = number
+    this.peers = peers
+    this.tamper = tamper
     const { genesis } = cluster.network
     this.core = new LightCore({
       genesis,

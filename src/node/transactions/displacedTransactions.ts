@@ -21,10 +21,13 @@ const BRANCH_BOUND_KINDS: ReadonlySet<number> = new Set([TX_HEARTBEAT, TX_SHARES
 
 /** Counts the final blocks that were proposed after a moment. Earlier ones could not react to it. */
 export class ReturnWait {
+  private since: number
   #blocks = 0
 
   /** @param since room time */
-  constructor(private since: number) {}
+  constructor(since: number) {
+    this.since = since
+  }
 
   get isOver(): boolean {
     return this.#blocks >= RETURN_BLOCKS
@@ -38,12 +41,15 @@ export class ReturnWait {
 }
 
 export class DisplacedTransactions {
+  readonly context: NodeContext
   /** The blocks above the final one on the node's branch, as of the last call of `followTip`. */
   #branch: readonly BlockEntry[] = []
   /** One batch for each change of branch, oldest first. */
   #batches: { transactions: Transaction[]; wait: ReturnWait }[] = []
 
-  constructor(readonly context: NodeContext) {}
+  constructor(context: NodeContext) {
+    this.context = context
+  }
 
   get all(): Transaction[] {
     return this.#batches.flatMap(({ transactions }) => transactions)

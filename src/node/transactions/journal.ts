@@ -35,6 +35,7 @@ export const isInFlight = ({ outcome, isHeld, usedBy }: JournalEntry): boolean =
   outcome === null && !isHeld && usedBy === null
 
 export class TransactionJournal {
+  readonly publicKey: Uint8Array
   #nextNonce = 0
   #scriptSpent = 0
   #entries: JournalEntry[] = []
@@ -48,10 +49,8 @@ export class TransactionJournal {
   #searchAt = 0
 
   /** @param stored the text of the latest `keepJournal` effect */
-  constructor(
-    readonly publicKey: Uint8Array,
-    stored?: string
-  ) {
+  constructor(publicKey: Uint8Array, stored?: string) {
+    this.publicKey = publicKey
     const data = stored === undefined ? null : parseJournal(stored)
     if (data === null) return
     this.#nextNonce = data.nextNonce

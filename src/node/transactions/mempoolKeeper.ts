@@ -22,12 +22,15 @@ export const NONCE_GAP_BLOCKS = 128
 const namedHeight = (heartbeat: Transaction): number => payloadOf(heartbeat, 'heartbeat')!.height
 
 export class MempoolKeeper {
+  readonly context: NodeContext
   /** The hashes of blocks on abandoned branches, oldest first. */
   readonly #orphanedHashes = new Set<string>()
   /** The final height at which each pooled transaction was first found behind a missing nonce. */
   #blockedSince = new Map<Transaction, number>()
 
-  constructor(readonly context: NodeContext) {}
+  constructor(context: NodeContext) {
+    this.context = context
+  }
 
   /** @returns the reason for rejection, or null if the transaction was added */
   add(transaction: Transaction): Failure | null {

@@ -12,10 +12,13 @@ import type { NodeContext } from '../base/nodeContext.ts'
 const BLOCKS_BETWEEN_REPEATS = 2
 
 export class OverlookedTransactions {
+  private readonly context: NodeContext
   /** The final height at which each transaction in the mempool was first submitted here, or last repeated. */
   readonly #heights = new WeakMap<Transaction, number>()
 
-  constructor(private readonly context: NodeContext) {}
+  constructor(context: NodeContext) {
+    this.context = context
+  }
 
   /**
    * Call this for each submitted transaction, after the mempool has been offered it.

@@ -50,6 +50,8 @@ export const RESTORED = fail('restored', 'this node’s data may be a backup, so
 type SignedIntent = Exclude<Intent, { kind: 'reanchor' }>
 
 export class OwnTransactions {
+  readonly context: NodeContext
+  readonly keeper: MempoolKeeper
   /** True from the time the user leaves the room until the user rejoins. */
   leaving = false
   /**
@@ -78,12 +80,9 @@ export class OwnTransactions {
   #hasNewFinal = false
 
   /** @param storedJournal the text of the latest `keepJournal` effect before the node stopped */
-  constructor(
-    readonly context: NodeContext,
-    readonly keeper: MempoolKeeper,
-    storedJournal?: string,
-    isTab = false
-  ) {
+  constructor(context: NodeContext, keeper: MempoolKeeper, storedJournal?: string, isTab = false) {
+    this.context = context
+    this.keeper = keeper
     this.journal = new TransactionJournal(context.publicKey, storedJournal)
     this.#displaced = new DisplacedTransactions(context)
     this.#restored = { entries: new Set(this.journal.inFlight), wait: new ReturnWait(context.now) }

@@ -27,14 +27,16 @@ const toVoteList = (votes: ReadonlyMap<string, number>): ReceivedVote[] =>
   Array.from(votes, ([voter, at]) => ({ voter, at }))
 
 export class ArrivalLog {
+  readonly networkId: Uint8Array
+  readonly from: number
   /** Ordered by when each block was first seen. */
   readonly #blocks = new Map<string, BlockArrivals>()
 
   /** @param from when recording started, by the node's clock */
-  constructor(
-    readonly networkId: Uint8Array,
-    readonly from: number
-  ) {}
+  constructor(networkId: Uint8Array, from: number) {
+    this.networkId = networkId
+    this.from = from
+  }
 
   record(input: Input | Opening, now: number, effects: readonly Effect[]): void {
     if (input.type === 'gossip') this.#recordMessage(input.message, now)

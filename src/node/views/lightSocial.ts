@@ -23,14 +23,16 @@ import { recentPoll } from '../light/recentPoll.ts'
 import { lightNameOf } from './lightViews.ts'
 
 export class LightSocial {
+  readonly core: LightCore
+  readonly provedAlliances: () => readonly AllianceRecord[]
   #cachedVersion = -1
   #memes: MemeView[] = []
 
   /** @param provedAlliances returns the own agent's alliances, oldest first, which may be older than those blocks */
-  constructor(
-    readonly core: LightCore,
-    readonly provedAlliances: () => readonly AllianceRecord[]
-  ) {}
+  constructor(core: LightCore, provedAlliances: () => readonly AllianceRecord[]) {
+    this.core = core
+    this.provedAlliances = provedAlliances
+  }
 
   view(): SocialView {
     const viewer = { self: this.core.publicKey, nameOf: (key: Uint8Array) => lightNameOf(this.core, key) }

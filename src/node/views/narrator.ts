@@ -44,12 +44,14 @@ function ordinal(rank: number): string {
 export type Audience = 'owner' | 'onlooker'
 
 export class Narrator extends EventFeed {
+  readonly audience: Audience
   readonly #digest = new MembershipDigest()
   readonly #seat = new SeatWatch()
   readonly #stall = new StallWatch()
 
-  constructor(readonly audience: Audience) {
+  constructor(audience: Audience) {
     super()
+    this.audience = audience
   }
 
   /**

@@ -91,13 +91,20 @@ const UNKNOWN_NAME = /\bagent [\da-f]{6}\b/
 
 /** Lists a journal's entries. The views of finished ones are derived only once. */
 export class OwnTransactionList {
+  readonly journal: { readonly entries: readonly JournalEntry[] }
+  readonly statusOf: (entry: JournalEntry) => TransactionStatus
+  readonly viewOf: (transaction: Transaction) => TransactionView
   readonly #finished = new WeakMap<JournalEntry, OwnTransaction>()
 
   constructor(
-    readonly journal: { readonly entries: readonly JournalEntry[] },
-    readonly statusOf: (entry: JournalEntry) => TransactionStatus,
-    readonly viewOf: (transaction: Transaction) => TransactionView
-  ) {}
+    journal: { readonly entries: readonly JournalEntry[] },
+    statusOf: (entry: JournalEntry) => TransactionStatus,
+    viewOf: (transaction: Transaction) => TransactionView
+  ) {
+    this.journal = journal
+    this.statusOf = statusOf
+    this.viewOf = viewOf
+  }
 
   /** Newest first. */
   all(): OwnTransaction[] {

@@ -71,12 +71,17 @@ export function socialFeedEntry(height: number, hash: string, transaction: Trans
 }
 
 class Storyteller {
-  constructor(
-    readonly room: SocialLookup,
-    readonly sender: string,
-    readonly height: number,
-    readonly byAgent: boolean
-  ) {}
+  readonly room: SocialLookup
+  readonly sender: string
+  readonly height: number
+  readonly byAgent: boolean
+
+  constructor(room: SocialLookup, sender: string, height: number, byAgent: boolean) {
+    this.room = room
+    this.sender = sender
+    this.height = height
+    this.byAgent = byAgent
+  }
 
   /** @returns null if the node does not know the meme or alliance that the transaction names */
   tell(transaction: Transaction): Story | null {

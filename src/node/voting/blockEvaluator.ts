@@ -58,12 +58,15 @@ export interface EvaluatorView {
 }
 
 export class BlockEvaluator {
+  readonly view: EvaluatorView
   readonly opinions = new OpinionIndex()
   readonly #evaluations = new Map<string, { height: number; judgement: BlockEvaluation }>()
   readonly #equivocators = new GenerationMap<string, true>(MAX_EQUIVOCATORS)
   #unpublished: Opinion[] = []
 
-  constructor(readonly view: EvaluatorView) {}
+  constructor(view: EvaluatorView) {
+    this.view = view
+  }
 
   /**
    * Returns the number of slots by which to delay the vote for this block, or null if no

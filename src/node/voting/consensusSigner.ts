@@ -26,19 +26,34 @@ import type { Production } from '../production/production.ts'
 import type { TurnTracker } from '../production/turnTracker.ts'
 
 export class ConsensusSigner {
+  readonly context: NodeContext
+  readonly checkpoints: RecoveryCheckpoints
+  readonly intake: BlockIntake
+  readonly finality: Finality
+  readonly turns: TurnTracker
+  readonly production: Production
+  readonly announcer: ProposalAnnouncer
   /** This node's proposals that are waiting for the store, keyed by hash. */
   readonly #proposals = new Map<string, BlockEntry>()
   #deferredVotes: VoteRow[] = []
 
   constructor(
-    readonly context: NodeContext,
-    readonly checkpoints: RecoveryCheckpoints,
-    readonly intake: BlockIntake,
-    readonly finality: Finality,
-    readonly turns: TurnTracker,
-    readonly production: Production,
-    readonly announcer: ProposalAnnouncer
-  ) {}
+    context: NodeContext,
+    checkpoints: RecoveryCheckpoints,
+    intake: BlockIntake,
+    finality: Finality,
+    turns: TurnTracker,
+    production: Production,
+    announcer: ProposalAnnouncer
+  ) {
+    this.context = context
+    this.checkpoints = checkpoints
+    this.intake = intake
+    this.finality = finality
+    this.turns = turns
+    this.production = production
+    this.announcer = announcer
+  }
 
   /** Restores a vote or proposal record that was loaded from the store at start-up. */
   restore(row: VoteRow): void {

@@ -11,10 +11,13 @@ import type { Finality } from '../chain/finality.ts'
 import type { NodeContext } from '../base/nodeContext.ts'
 
 export class FallbackSigner {
-  constructor(
-    readonly context: NodeContext,
-    readonly finality: Finality
-  ) {}
+  readonly context: NodeContext
+  readonly finality: Finality
+
+  constructor(context: NodeContext, finality: Finality) {
+    this.context = context
+    this.finality = finality
+  }
 
   /** Restores the steps before the certificates, because a certificate can end a lock. */
   restore({ votes, certificates, final }: Stored): void {

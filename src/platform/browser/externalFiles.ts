@@ -71,6 +71,8 @@ const openFiles = new Map<string, OpfsWatermarkFile>()
  * writing.
  */
 class OpfsWatermarkFile implements WatermarkFile {
+  private readonly file: FileSystemFileHandle
+  private readonly isShared: boolean
   #handle: Promise<SyncAccessHandle> | null = null
   #users = 0
 
@@ -78,10 +80,10 @@ class OpfsWatermarkFile implements WatermarkFile {
    * @param isShared true if other tabs may open the file too, in which case a Web Lock orders their
    *   updates
    */
-  private constructor(
-    private readonly file: FileSystemFileHandle,
-    private readonly isShared: boolean
-  ) {}
+  private constructor(file: FileSystemFileHandle, isShared: boolean) {
+    this.file = file
+    this.isShared = isShared
+  }
 
   static async open(file: FileSystemFileHandle): Promise<OpfsWatermarkFile> {
     const isShared = await hasWebLocks()

@@ -55,6 +55,7 @@ interface QueuedWrite {
 }
 
 class IdbBackend implements StorageBackend {
+  private readonly name: string
   readonly newWriterId = newWriterId
   private db: Database | null = null
   /**
@@ -67,7 +68,9 @@ class IdbBackend implements StorageBackend {
   private readonly queuedWrites: QueuedWrite[] = []
   private readonly enqueue = createTransactionQueue()
 
-  constructor(private readonly name: string) {}
+  constructor(name: string) {
+    this.name = name
+  }
 
   async open(): Promise<void> {
     this.db = await this.connect()

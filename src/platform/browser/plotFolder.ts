@@ -84,10 +84,13 @@ export function openPlotFolder(owner: Uint8Array): Promise<PlotFolder> {
 const unknownFreeSpace = async (): Promise<number> => Infinity
 
 class OpfsPlotFolder implements PlotFolder {
+  readonly directory: FileSystemDirectoryHandle
   readonly place = 'disk'
   readonly free = unknownFreeSpace
 
-  constructor(readonly directory: FileSystemDirectoryHandle) {}
+  constructor(directory: FileSystemDirectoryHandle) {
+    this.directory = directory
+  }
 
   names(): Promise<string[]> {
     return orPlotError(async () => {

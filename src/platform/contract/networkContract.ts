@@ -37,12 +37,15 @@ interface ReceivedMessage {
 
 /** Wraps a network and records what it receives. */
 class TestPeer {
+  readonly network: Network
   readonly received: ReceivedMessage[] = []
   readonly linkLists: PeerLink[][] = []
   verdict: Verdict = 'accept'
   answer: (from: string, bytes: Uint8Array) => Promise<Uint8Array> = async (_from, bytes) => bytes
 
-  constructor(readonly network: Network) {}
+  constructor(network: Network) {
+    this.network = network
+  }
 
   get id(): string {
     return this.network.peerId

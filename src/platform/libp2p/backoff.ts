@@ -3,14 +3,16 @@
  * success.
  */
 export class Backoff {
+  readonly minMs: number
+  readonly maxMs: number
   #failures = 0
   #failedAt = 0
   #notBefore = 0
 
-  constructor(
-    readonly minMs: number,
-    readonly maxMs: number
-  ) {}
+  constructor(minMs: number, maxMs: number) {
+    this.minMs = minMs
+    this.maxMs = maxMs
+  }
 
   /** Whether the operation may be tried again. A clock that was set back ends the wait. */
   isReady(now: number): boolean {

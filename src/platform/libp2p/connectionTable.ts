@@ -9,10 +9,13 @@ import { transportOf } from './linkManager.ts'
  * or a feed. Until then it is only checked for liveness.
  */
 export class ConnectionTable {
+  readonly isServer: boolean
   readonly #decided = new Set<Connection>()
   readonly #undecided = new Set<Connection>()
 
-  constructor(readonly isServer: boolean) {}
+  constructor(isServer: boolean) {
+    this.isServer = isServer
+  }
 
   add(connection: Connection): void {
     if (connection.status !== 'open') return

@@ -34,12 +34,13 @@ const randomPart = (): Uint8Array => crypto.getRandomValues(new Uint8Array(PART_
 
 /** One stream of the protocol, which is aborted when `signal` is. */
 class Exchange {
+  readonly stream: Stream
+  readonly signal: AbortSignal
   readonly #frames: ReturnType<typeof readFrames>
 
-  constructor(
-    readonly stream: Stream,
-    readonly signal: AbortSignal
-  ) {
+  constructor(stream: Stream, signal: AbortSignal) {
+    this.stream = stream
+    this.signal = signal
     this.#frames = readFrames(stream, MAX_FRAME_BYTES)
     signal.addEventListener('abort', () => stream.abort(asError(signal.reason)))
   }

@@ -20,6 +20,7 @@ const textOf = (bytes: Uint8Array) => new TextDecoder().decode(bytes)
 
 /** A started network and what it has received. */
 class TestNode {
+  readonly network: Network
   readonly gossip: string[] = []
   readonly feed: string[] = []
   /** The server that sent the newest message of the feed. */
@@ -29,7 +30,9 @@ class TestNode {
   isOutOfSync = false
   address = ''
 
-  constructor(readonly network: Network) {}
+  constructor(network: Network) {
+    this.network = network
+  }
 
   get id(): string {
     return this.network.peerId

@@ -14,8 +14,11 @@ export interface Frame {
 
 /** Thrown when the peer announces a body that exceeds the limit. */
 export class FrameTooLargeError extends Error {
-  constructor(readonly length: number) {
+  readonly length: number
+
+  constructor(length: number) {
     super(`a frame of ${length} bytes exceeds the size limit`)
+    this.length = length
   }
 }
 

@@ -51,6 +51,8 @@ async function compositeOf(networkId: string, relay: string): Promise<Network> {
 
 /** An adapter whose behaviour the test controls. */
 class FakeAdapter implements Network {
+  readonly transport: LinkTransport
+  readonly answer: () => Promise<Uint8Array>
   readonly peerId = 'me'
   handlers: NetworkHandlers | null = null
   requestedPeers: string[] = []
@@ -58,10 +60,10 @@ class FakeAdapter implements Network {
   delivery: Delivery = { sent: [], failed: [] }
   failsToStart = false
 
-  constructor(
-    readonly transport: LinkTransport,
-    readonly answer: () => Promise<Uint8Array>
-  ) {}
+  constructor(transport: LinkTransport, answer: () => Promise<Uint8Array>) {
+    this.transport = transport
+    this.answer = answer
+  }
 
   async start(handlers: NetworkHandlers): Promise<void> {
     if (this.failsToStart) throw new Error(`no ${this.transport}`)

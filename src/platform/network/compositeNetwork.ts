@@ -38,6 +38,7 @@ interface SeenMessage {
  * so, which would multiply the copies.
  */
 export class CompositeNetwork implements Network {
+  readonly onFailure?: (reason: unknown) => void
   readonly peerId: PeerId
   readonly #networks: readonly Network[]
   readonly #seen = new Map<string, SeenMessage>()
@@ -47,10 +48,8 @@ export class CompositeNetwork implements Network {
    * @param networks at least one adapter, all with the same peer id
    * @param onFailure called with the cause if an adapter fails to start while another succeeds
    */
-  constructor(
-    networks: readonly Network[],
-    readonly onFailure?: (reason: unknown) => void
-  ) {
+  constructor(networks: readonly Network[], onFailure?: (reason: unknown) => void) {
+    this.onFailure = onFailure
     const [first, ...others] = networks
     if (!first || others.some(({ peerId }) => peerId !== first.peerId))
       throw new RangeError('CompositeNetwork needs at least one network, and all must have the same peer id')

@@ -53,6 +53,9 @@ interface ActiveWorker {
 }
 
 export class ScriptHost implements ScriptRunner {
+  readonly spawn: () => SandboxWorker
+  readonly clock: Clock
+  readonly minTimeLimitMs: number
   #active: ActiveWorker | null = null
   #nextId = 1
   /** Resolves the call in progress and then resets itself to null. */
@@ -61,11 +64,11 @@ export class ScriptHost implements ScriptRunner {
   #onResult: ((id: number, run: SandboxRun) => void) | null = null
 
   /** @param minTimeLimitMs the time limit on a fast device */
-  constructor(
-    readonly spawn: () => SandboxWorker,
-    readonly clock: Clock,
-    readonly minTimeLimitMs = MIN_TIME_LIMIT_MS
-  ) {}
+  constructor(spawn: () => SandboxWorker, clock: Clock, minTimeLimitMs = MIN_TIME_LIMIT_MS) {
+    this.spawn = spawn
+    this.clock = clock
+    this.minTimeLimitMs = minTimeLimitMs
+  }
 
   /**
    * Runs one call at a time. A call made while another is in progress fails with 'unavailable'.

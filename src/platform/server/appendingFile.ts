@@ -14,6 +14,9 @@ export interface AppendListener {
 
 /** A write continues at the byte where the last one stopped, so a full disk leaves no torn line behind. */
 export class AppendingFile {
+  private readonly descriptor: number
+  private readonly maxWaitingBytes: number
+  private readonly listener: AppendListener
   readonly #waiting: Uint8Array[] = []
   #waitingBytes = 0
   /** Set while text is waiting. */
@@ -21,11 +24,11 @@ export class AppendingFile {
   readonly #flush = (): void => this.flush()
 
   /** @param maxWaitingBytes the most that is held in memory */
-  constructor(
-    private readonly descriptor: number,
-    private readonly maxWaitingBytes: number,
-    private readonly listener: AppendListener
-  ) {}
+  constructor(descriptor: number, maxWaitingBytes: number, listener: AppendListener) {
+    this.descriptor = descriptor
+    this.maxWaitingBytes = maxWaitingBytes
+    this.listener = listener
+  }
 
   /** @returns false if the bytes were dropped, because too many are waiting */
   append(bytes: Uint8Array): boolean {

@@ -28,9 +28,12 @@ function checksumOf(bytes: Uint8Array): number {
 
 /** Reads fields one after another, and throws a RangeError at the end of the bytes. */
 class Fields {
+  private readonly bytes: Buffer
   #at = 0
 
-  constructor(private readonly bytes: Buffer) {}
+  constructor(bytes: Buffer) {
+    this.bytes = bytes
+  }
 
   get hasMore(): boolean {
     return this.#at < this.bytes.length

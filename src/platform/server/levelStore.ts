@@ -101,6 +101,8 @@ export async function openLevelStore(directory: string, openWatermark: OpenWater
 }
 
 class LevelBackend implements StorageBackend {
+  private readonly directory: string
+  private db: Level
   readonly newWriterId = newWriterId
   private blockCount = 0
   /** Set from a failed write until the database has been reopened. */
@@ -108,10 +110,10 @@ class LevelBackend implements StorageBackend {
   private isClosed = false
   private readonly mutex = new Mutex()
 
-  constructor(
-    private readonly directory: string,
-    private db: Level
-  ) {}
+  constructor(directory: string, db: Level) {
+    this.directory = directory
+    this.db = db
+  }
 
   async prepare(): Promise<void> {
     await this.migrate()

@@ -7,6 +7,9 @@ const RETRY_INTERVAL_MS = 2000
 
 /** Writes one version at a time, skips superseded ones, and reports a failure once. */
 export class RetriedFile<Value extends string | null> {
+  private readonly path: string
+  private readonly write: (value: Value) => Promise<void>
+  private readonly consequence: string
   #wanted: Value | undefined
   #stored: Value | undefined
   #failure: { error: unknown; message: string } | null = null
@@ -15,11 +18,11 @@ export class RetriedFile<Value extends string | null> {
   #isClosed = false
 
   /** @param consequence a sentence that says what is at risk until the file is written */
-  constructor(
-    private readonly path: string,
-    private readonly write: (value: Value) => Promise<void>,
-    private readonly consequence: string
-  ) {}
+  constructor(path: string, write: (value: Value) => Promise<void>, consequence: string) {
+    this.path = path
+    this.write = write
+    this.consequence = consequence
+  }
 
   /** The error of the latest attempt, or null if it succeeded. */
   get error(): unknown {

@@ -79,10 +79,13 @@ async function syncFolder(path: string): Promise<void> {
 
 /** Needs no lock, because only the process that holds the database accesses its watermarks. */
 class DiskWatermarkFile implements WatermarkFile {
-  constructor(
-    private readonly file: FileHandle,
-    private readonly folder: string
-  ) {}
+  private readonly file: FileHandle
+  private readonly folder: string
+
+  constructor(file: FileHandle, folder: string) {
+    this.file = file
+    this.folder = folder
+  }
 
   async read(): Promise<Uint8Array> {
     const bytes = new Uint8Array(FILE_BYTES)

@@ -31,14 +31,16 @@ export interface WorkbenchWorker {
 }
 
 export class WorkbenchClient {
+  readonly spawn: () => WorkbenchWorker
+  readonly maxSilentSeconds: number
   #worker: WorkbenchWorker | null = null
   /** Handles the notes for the call in progress. Null ends the call as stopped. */
   #listener: ((note: WorkbenchNote | null) => void) | null = null
 
-  constructor(
-    readonly spawn: () => WorkbenchWorker,
-    readonly maxSilentSeconds = MAX_SILENT_SECONDS
-  ) {}
+  constructor(spawn: () => WorkbenchWorker, maxSilentSeconds = MAX_SILENT_SECONDS) {
+    this.spawn = spawn
+    this.maxSilentSeconds = maxSilentSeconds
+  }
 
   /** @returns null if the search was stopped, by `stop` or by another call */
   check(

@@ -19,6 +19,7 @@ type WorkerEventType = 'message' | 'error'
 
 /** Implements the subset of `Worker` that the page uses, and serves as a Comlink endpoint. */
 export class RetryingWorker {
+  readonly createWorker: () => Worker
   #worker: Worker
   #queued: [unknown, Transferable[]][] | null = []
   readonly #listeners: [type: WorkerEventType, listener: EventListener, options?: AddEventListenerOptions][] = []
@@ -28,7 +29,8 @@ export class RetryingWorker {
   #mayRetry = true
 
   /** @param createWorker starts a worker whose last statement posts LISTENING */
-  constructor(readonly createWorker: () => Worker) {
+  constructor(createWorker: () => Worker) {
+    this.createWorker = createWorker
     this.#worker = this.#spawn(LOAD_TIMEOUT_MS)
   }
 

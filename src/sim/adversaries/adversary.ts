@@ -87,6 +87,12 @@ const FLOOD_TRANSACTIONS = 4
 const FLOOD_HEIGHT = 200
 
 export class Adversary {
+  readonly kind: AdversaryKind
+  core: NodeCore
+  readonly signer: Signer
+  readonly others: readonly number[]
+  readonly random: Random
+  readonly cabal: Coalition
   readonly #captured: { topic: Topic; bytes: Uint8Array }[] = []
   readonly #sybils: Signer[] = []
   /** The observed proposals that the `impostor` adversary will imitate. */
@@ -108,13 +114,20 @@ export class Adversary {
    * @param others the indices of all other nodes
    */
   constructor(
-    readonly kind: AdversaryKind,
-    public core: NodeCore,
-    readonly signer: Signer,
-    readonly others: readonly number[],
-    readonly random: Random,
-    readonly cabal: Coalition
-  ) {}
+    kind: AdversaryKind,
+    core: NodeCore,
+    signer: Signer,
+    others: readonly number[],
+    random: Random,
+    cabal: Coalition
+  ) {
+    this.kind = kind
+    this.core = core
+    this.signer = signer
+    this.others = others
+    this.random = random
+    this.cabal = cabal
+  }
 
   /**
    * Observes a message from a peer or from the wrapped node. This is also called before the

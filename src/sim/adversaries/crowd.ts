@@ -55,17 +55,17 @@ type ChainView = Pick<NodeCore, 'genesis' | 'networkId' | 'rounds' | 'rules' | '
 type Message = Omit<OutgoingMessage, 'to'>
 
 export class Crowd {
+  readonly tactic: CrowdTactic
+  readonly random: Random
   readonly #keys: Signer[]
   /** Each key's newest transaction, by its nonce and the time at which it was sent. */
   readonly #sent = new Map<Signer, { nonce: number; at: number }>()
   #attackedParent = ''
   #presenceAt = 0
 
-  constructor(
-    size: number,
-    readonly tactic: CrowdTactic,
-    readonly random: Random
-  ) {
+  constructor(size: number, tactic: CrowdTactic, random: Random) {
+    this.tactic = tactic
+    this.random = random
     const length = tactic === 'seated' ? SEATED_KEYS : size
     this.#keys = Array.from({ length }, () => createInsecureSigner(random.bytes(32)))
   }

@@ -21,12 +21,15 @@ import { Violation } from './violation.ts'
 const pairOf = (lender: Uint8Array, author: Uint8Array): string => cachedHex(lender) + cachedHex(author)
 
 export class BackingChecks {
+  readonly rules: ChainRules
   /** For each height, the lenders and authors of its loves and likes. */
   readonly #endorsed = new Map<number, Set<string>>()
   /** The number of final blocks that a lent ticket has won. */
   lentBlocks = 0
 
-  constructor(readonly rules: ChainRules) {}
+  constructor(rules: ChainRules) {
+    this.rules = rules
+  }
 
   /** @throws Violation (R22) */
   check(parent: WorldState, { header, transactions }: Omit<Block, 'signature'>, state: WorldState): void {

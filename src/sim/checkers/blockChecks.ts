@@ -47,6 +47,7 @@ interface Proposed {
 }
 
 export class BlockChecks {
+  readonly options: CheckerOptions
   readonly #rules: ChainRules
   readonly #chain: ReferenceChain
   readonly #supply: bigint
@@ -59,11 +60,8 @@ export class BlockChecks {
   readonly #proposed = new Map<number, Proposed[]>()
   readonly #claims = new Map<string, number>()
 
-  constructor(
-    rules: ChainRules,
-    chain: ReferenceChain,
-    readonly options: CheckerOptions
-  ) {
+  constructor(rules: ChainRules, chain: ReferenceChain, options: CheckerOptions) {
+    this.options = options
     this.#rules = rules
     this.#chain = chain
     this.#supply = supplyOf(chain.newestState)

@@ -11,6 +11,7 @@ import { StoredVoters } from './storedVoters.ts'
 import { Violation } from './violation.ts'
 
 export class CertificateChecks {
+  readonly options: CheckerOptions
   readonly #rules: ChainRules
   readonly #validators: ReferenceValidators
   readonly #signingRecords: SigningHistory
@@ -24,8 +25,9 @@ export class CertificateChecks {
     validators: ReferenceValidators,
     signingRecords: SigningHistory,
     keys: readonly Uint8Array[],
-    readonly options: CheckerOptions
+    options: CheckerOptions
   ) {
+    this.options = options
     this.#rules = rules
     this.#validators = validators
     this.#signingRecords = signingRecords

@@ -14,10 +14,13 @@ const describe = ({ height, position, sender, nonce, time, seed, text }: Omit<Po
   `${text} (block ${height}/${position} at ${time}, beacon ${seed}, from ${sender}/${nonce})`
 
 export class ChannelChecks {
+  private readonly chain: Pick<Checkers, 'hashAt' | 'height'>
   /** The messages of the final blocks, by block hash. */
   readonly #posts = new Map<string, Post[]>()
 
-  constructor(private readonly chain: Pick<Checkers, 'hashAt' | 'height'>) {}
+  constructor(chain: Pick<Checkers, 'hashAt' | 'height'>) {
+    this.chain = chain
+  }
 
   /** Call it for every node so often that no final block leaves all trees unseen. */
   noteFinalBlocks(tree: Pick<BlockTree, 'final' | 'get'>): void {

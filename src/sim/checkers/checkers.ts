@@ -36,6 +36,8 @@ import type { StoreView } from './storageChecks.ts'
 import { Violation } from './violation.ts'
 
 export class Checkers {
+  readonly onFinal: (height: number, transactions: readonly Transaction[]) => void
+  readonly options: CheckerOptions
   readonly committee: CommitteeChecks
   readonly backing: BackingChecks
   readonly #rules: ChainRules
@@ -67,9 +69,11 @@ export class Checkers {
    */
   constructor(
     rules: ChainRules,
-    readonly onFinal: (height: number, transactions: readonly Transaction[]) => void = () => undefined,
-    readonly options: CheckerOptions = {}
+    onFinal: (height: number, transactions: readonly Transaction[]) => void = () => undefined,
+    options: CheckerOptions = {}
   ) {
+    this.onFinal = onFinal
+    this.options = options
     this.#rules = rules
     const keys = options.keys ?? rules.genesis.agents.map(({ publicKey }) => publicKey)
     this.#nodes = new Map(keys.map((publicKey, node) => [cachedHex(publicKey), node]))

@@ -38,6 +38,7 @@ interface Election {
 }
 
 export class CommitteeChecks {
+  readonly rules: ChainRules
   /** The number of seats that have been taken while the room was crowded. */
   seatChanges = 0
   /** The members whose last seat went to another member by rotation. */
@@ -48,7 +49,8 @@ export class CommitteeChecks {
   readonly #genesis: Genesis
   readonly #authority: string
 
-  constructor(readonly rules: ChainRules) {
+  constructor(rules: ChainRules) {
+    this.rules = rules
     this.#genesis = rules.genesis
     this.#authority = cachedHex(rules.genesis.authority)
   }

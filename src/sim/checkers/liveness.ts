@@ -108,10 +108,13 @@ interface Stall {
  * healed.
  */
 export class StallWatch {
+  readonly healAtMs: number
   readonly #lastFinal = new Map<number, number>()
   #longest: Stall = { node: 0, from: 0, ms: 0 }
 
-  constructor(readonly healAtMs: number) {}
+  constructor(healAtMs: number) {
+    this.healAtMs = healAtMs
+  }
 
   /** Records that a node has finalised a block. */
   final(node: number, now: number): void {
@@ -178,6 +181,7 @@ export function checkLiveness({ pace, msSinceHeal, silence, finalAtHeal, settled
  * provided that it was valid when it was submitted (L2).
  */
 export class InclusionWatch {
+  readonly senderOf: (transaction: Transaction) => number
   readonly #waiting = new Map<
     string,
     { height: number; at: number; sender: number; nonce: number; madeSince: number }
@@ -189,7 +193,9 @@ export class InclusionWatch {
   /**
    * @param senderOf returns the index of the node that signed a transaction, or -1 if no node did
    */
-  constructor(readonly senderOf: (transaction: Transaction) => number) {}
+  constructor(senderOf: (transaction: Transaction) => number) {
+    this.senderOf = senderOf
+  }
 
   /**
    * Starts tracking a transaction that a node has submitted.

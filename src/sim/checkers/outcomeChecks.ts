@@ -29,6 +29,7 @@ interface Accepted {
 }
 
 export class OutcomeChecks {
+  readonly hashAt: (height: number) => string | null
   readonly counts = { final: 0, failed: 0 }
   /** Every transaction that has been in a journal, by the id that it has on the chain. */
   readonly #accepted = new Map<string, Accepted>()
@@ -42,7 +43,9 @@ export class OutcomeChecks {
   readonly #delivered = new Set<string>()
   #height = 0
 
-  constructor(readonly hashAt: (height: number) => string | null) {}
+  constructor(hashAt: (height: number) => string | null) {
+    this.hashAt = hashAt
+  }
 
   /** Takes the next block of the reference chain. */
   checkFinalBlock(height: number, transactions: readonly Transaction[]): void {

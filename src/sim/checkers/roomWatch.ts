@@ -56,6 +56,7 @@ export interface RoomStats {
 }
 
 export class RoomWatch {
+  readonly limits: RoomLimits
   readonly #stats: RoomStats = { peopledMs: 0, quietMs: 0, longestMs: 0 }
   #isOccupied = false
   #countedTo: number
@@ -66,10 +67,8 @@ export class RoomWatch {
   /** The parent hash of each proposal, keyed by height and then by node index. */
   readonly #proposed = new Map<number, Map<number, string>>()
 
-  constructor(
-    readonly limits: RoomLimits,
-    start: number
-  ) {
+  constructor(limits: RoomLimits, start: number) {
+    this.limits = limits
     this.#countedTo = start
     this.#pauseStart = start
   }

@@ -16,6 +16,7 @@ import { Violation } from './violation.ts'
 const BATCH_SIZE = 128
 
 export class SignatureAudit {
+  readonly verifier: BatchVerifier
   verified = 0
   #invalidCount = 0
   #batch: SignatureCheck[] = []
@@ -25,7 +26,9 @@ export class SignatureAudit {
    * @param verifier runs on another thread. If it fails or is overloaded, this thread verifies the
    *   batch.
    */
-  constructor(readonly verifier: BatchVerifier) {}
+  constructor(verifier: BatchVerifier) {
+    this.verifier = verifier
+  }
 
   readonly add = (check: SignatureCheck): void => {
     if (this.#batch.push(check) === BATCH_SIZE) this.#send()

@@ -22,13 +22,16 @@ const MAX_WAIT_LAPS = 2
 const MAX_VACANT_LIFETIMES = 4
 
 export class TurnWatch {
+  readonly genesis: Genesis
   /** For each node without a seat, the height at which it began to wait. */
   #waitingSince = new Map<number, number>()
   /** The newest height at which the committee was full. */
   #fullAt = 0
   #mostMembers = 0
 
-  constructor(readonly genesis: Genesis) {}
+  constructor(genesis: Genesis) {
+    this.genesis = genesis
+  }
 
   /**
    * @param state the newest final state

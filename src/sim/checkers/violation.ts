@@ -19,12 +19,11 @@ export type Invariant =
 
 /** Thrown when an invariant is broken, which ends the run. */
 export class Violation extends Error {
-  constructor(
-    readonly invariant: Invariant,
-    detail: string,
-    options?: ErrorOptions
-  ) {
+  readonly invariant: Invariant
+
+  constructor(invariant: Invariant, detail: string, options?: ErrorOptions) {
     super(`${invariant}: ${detail}`, options)
+    this.invariant = invariant
   }
 }
 

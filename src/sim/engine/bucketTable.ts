@@ -5,9 +5,11 @@
 import type { Buckets } from '#node/network/ingress'
 
 export class BucketTable {
+  readonly nodes: number
   readonly #fullAt: Float64Array
 
-  constructor(readonly nodes: number) {
+  constructor(nodes: number) {
+    this.nodes = nodes
     this.#fullAt = new Float64Array((nodes + 1) * nodes)
   }
 
@@ -23,11 +25,15 @@ export class BucketTable {
  * outside the run share the last row.
  */
 class NodeBuckets implements Buckets {
-  constructor(
-    readonly fullAt: Float64Array,
-    readonly nodes: number,
-    readonly node: number
-  ) {}
+  readonly fullAt: Float64Array
+  readonly nodes: number
+  readonly node: number
+
+  constructor(fullAt: Float64Array, nodes: number, node: number) {
+    this.fullAt = fullAt
+    this.nodes = nodes
+    this.node = node
+  }
 
   get(peer: string): number | undefined {
     return this.fullAt[this.#indexOf(peer)]

@@ -75,11 +75,14 @@ export function idsOf(input: Input, word: number): Record<string, string | numbe
 
 /** Accumulates the hash of a run, input by input, and holds the sink for exported lines. */
 export class EventLog {
+  readonly sink: ((line: LogLine) => void) | null
   #low = 0x811c9dc5
   #high = 0xcbf29ce4
 
   /** @param sink receives the log lines; pass null to avoid the cost of building them */
-  constructor(readonly sink: ((line: LogLine) => void) | null) {}
+  constructor(sink: ((line: LogLine) => void) | null) {
+    this.sink = sink
+  }
 
   /**
    * Adds one input to the hash. All arguments are integers, of which only the lower 32 bits are

@@ -24,6 +24,7 @@ const MAX_MEMO_BLOCKS = 16_384
 const MEMO_HEIGHTS = 160
 
 export class ExecutionMemo implements ExecutionCache {
+  readonly sameRules: boolean
   readonly #results: GenerationMap<string, Result<WorldState>>
 
   /**
@@ -31,10 +32,8 @@ export class ExecutionMemo implements ExecutionCache {
    *   result; the checkers detect any divergence
    * @param nodes the number of nodes that propose blocks
    */
-  constructor(
-    readonly sameRules: boolean,
-    nodes = Infinity
-  ) {
+  constructor(sameRules: boolean, nodes = Infinity) {
+    this.sameRules = sameRules
     this.#results = new GenerationMap(Math.min(MAX_MEMO_BLOCKS, MEMO_HEIGHTS * nodes))
   }
 

@@ -14,17 +14,19 @@ import type { OpenedMessage, ParsableMessage, Rejection } from '#node/network/in
 export type VerifiedParts = WeakSet<object>
 
 export class InProcessMessage<N extends Message['kind']> implements ParsableMessage<N> {
+  readonly networkId: Uint8Array
+  readonly message: MessageOf<N>
+  readonly verifiedParts: VerifiedParts
   readonly size: number
   readonly decoded: Result<MessageOf<N>>
   #opened: OpenedMessage<N> | Rejection | null = null
   /** The parts that had not been verified when the message was opened. */
   #unverified: object[] = []
 
-  constructor(
-    readonly networkId: Uint8Array,
-    readonly message: MessageOf<N>,
-    readonly verifiedParts: VerifiedParts
-  ) {
+  constructor(networkId: Uint8Array, message: MessageOf<N>, verifiedParts: VerifiedParts) {
+    this.networkId = networkId
+    this.message = message
+    this.verifiedParts = verifiedParts
     this.size = messageSize(message)
     // Apply the same size limit as the codec, which excludes the leading kind byte.
     this.decoded =

@@ -30,6 +30,7 @@ class LogSummary {
 }
 
 export class LogComparison {
+  readonly lines: Iterator<string, string | undefined>
   readonly run: Run
   readonly #isLegacy: boolean
   readonly #saved = new LogSummary()
@@ -46,7 +47,8 @@ export class LogComparison {
    * @param lines yields the file's lines, and returns a last line that has no line feed
    * @throws Error if the first line is not a run header
    */
-  constructor(readonly lines: Iterator<string, string | undefined>) {
+  constructor(lines: Iterator<string, string | undefined>) {
+    this.lines = lines
     const header = this.#readLine() ?? ''
     this.run = decodeRun(header)
     this.#isLegacy = isLegacyRun(header)

@@ -39,6 +39,7 @@ export interface SharedMessage extends TrackedMessage {
 }
 
 export class MessagePool {
+  readonly networkId: Uint8Array
   readonly #messages = new GenerationMap<string, SharedMessage>(MAX_POOLED_MESSAGES)
   /**
    * The number of distinct messages so far. A message that is evicted and then seen again counts
@@ -46,7 +47,9 @@ export class MessagePool {
    */
   distinct = 0
 
-  constructor(readonly networkId: Uint8Array) {}
+  constructor(networkId: Uint8Array) {
+    this.networkId = networkId
+  }
 
   /**
    * Returns the shared message for this topic and these bytes, creating it if necessary.

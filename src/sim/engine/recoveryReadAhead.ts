@@ -22,11 +22,14 @@ export interface AnnotatedStep extends RecordedStep {
 }
 
 export class RecoveryReadAhead {
+  readonly appliesAtOnce: boolean
   /** The steps that have been read and not yet replayed, oldest first. */
   readonly remaining: AnnotatedStep[] = []
 
   /** @param appliesAtOnce whether the recorded node's checkpoints took effect before they were stored */
-  constructor(readonly appliesAtOnce: boolean) {}
+  constructor(appliesAtOnce: boolean) {
+    this.appliesAtOnce = appliesAtOnce
+  }
 
   /** @returns the steps that can now be replayed */
   add(step: RecordedStep): AnnotatedStep[] {

@@ -24,15 +24,14 @@ export interface TrackedMessage {
 }
 
 export class SeenTable {
+  readonly limit: number
   /** Keyed by message id, because the same bytes may arrive again as a different object. */
   readonly #generationsById: GenerationMap<string, number[]>
   /** The current cache generation of each node, by node index. */
   readonly currentGeneration: number[]
 
-  constructor(
-    nodes: number,
-    readonly limit = MAX_SEEN_MESSAGES
-  ) {
+  constructor(nodes: number, limit = MAX_SEEN_MESSAGES) {
+    this.limit = limit
     this.#generationsById = new GenerationMap(CAPACITY_FACTOR * limit)
     this.currentGeneration = Array.from({ length: nodes }, () => 0)
   }
@@ -51,13 +50,15 @@ export class SeenTable {
 }
 
 class NodeSeenIds implements SeenIds<TrackedMessage> {
+  readonly table: SeenTable
+  readonly node: number
   /** The number of messages in the node's current generation. */
   #count = 0
 
-  constructor(
-    readonly table: SeenTable,
-    readonly node: number
-  ) {}
+  constructor(table: SeenTable, node: number) {
+    this.table = table
+    this.node = node
+  }
 
   get(message: TrackedMessage): true | undefined {
     const { table, node } = this

@@ -4,6 +4,9 @@
  */
 
 export class SimClock {
+  readonly start: number
+  readonly offsetMs: number
+  readonly driftPermille: number
   /**
    * The virtual time at which the current drift began. `#localAtSince` is the clock's reading at
    * that time.
@@ -18,11 +21,10 @@ export class SimClock {
    * @param driftPermille how much too fast the clock runs, in parts per thousand; negative if it
    *   runs slow
    */
-  constructor(
-    readonly start: number,
-    readonly offsetMs: number,
-    readonly driftPermille: number
-  ) {
+  constructor(start: number, offsetMs: number, driftPermille: number) {
+    this.start = start
+    this.offsetMs = offsetMs
+    this.driftPermille = driftPermille
     this.#since = start
     this.#localAtSince = start + offsetMs
     this.#driftPermille = driftPermille

@@ -12,10 +12,12 @@ import { SimDisk } from './simDisk.ts'
  * until it is durable. Closing the backend cuts the power, which loses any unacknowledged write.
  */
 class SimBackend implements StorageBackend {
+  private readonly disk: SimDisk
   readonly newWriterId = newWriterId
   #closed = false
 
-  constructor(private readonly disk: SimDisk) {
+  constructor(disk: SimDisk) {
+    this.disk = disk
     disk.open()
   }
 

@@ -10,6 +10,7 @@ import type { SimNode } from './simNode.ts'
 export const isRunningFollower = ({ feed, online, asleep }: SimNode): boolean => feed !== null && online && !asleep
 
 export class SimLinks {
+  readonly nodes: readonly SimNode[]
   /**
    * The partitions that have closed the links between their two sides. Each entry lists the nodes
    * on one side.
@@ -17,10 +18,8 @@ export class SimLinks {
   readonly closedPartitions = new Set<readonly number[]>()
   readonly #servers: number
 
-  constructor(
-    readonly nodes: readonly SimNode[],
-    scenario: Scenario
-  ) {
+  constructor(nodes: readonly SimNode[], scenario: Scenario) {
+    this.nodes = nodes
     this.#servers = serverCount(scenario)
   }
 

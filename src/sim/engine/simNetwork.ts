@@ -40,6 +40,9 @@ const MIN_LATENCY_MS = 1
 export const LOST = -1
 
 export class SimNetwork {
+  readonly nodes: number
+  readonly latencyMs: readonly [number, number]
+  readonly random: Random
   conditions: NetworkConditions = FAULT_FREE_CONDITIONS
   /**
    * The number of partitions that block each directed link. `#cloggedUntil` holds the time until
@@ -53,11 +56,10 @@ export class SimNetwork {
   #nextPartitionId = 1
 
   /** @param latencyMs the minimum and maximum latency without faults */
-  constructor(
-    readonly nodes: number,
-    readonly latencyMs: readonly [number, number],
-    readonly random: Random
-  ) {
+  constructor(nodes: number, latencyMs: readonly [number, number], random: Random) {
+    this.nodes = nodes
+    this.latencyMs = latencyMs
+    this.random = random
     this.#partitionCounts = new Uint16Array(nodes * nodes)
     this.#cloggedUntil = new Float64Array(nodes * nodes)
     this.#extraLatencyMs = new Float64Array(nodes)

@@ -53,15 +53,17 @@ export interface StoreOptions {
 }
 
 export class SimStore {
+  readonly genesis: Uint8Array
+  readonly options: StoreOptions
   readonly #disk = new SimDisk()
   /** The watermark that each unacknowledged write will establish, by write number. */
   readonly #pendingWatermarks = new Map<number, SigningWatermark>()
   #watermark = EMPTY_WATERMARK
 
-  constructor(
-    readonly genesis: Uint8Array,
-    readonly options: StoreOptions = {}
-  ) {}
+  constructor(genesis: Uint8Array, options: StoreOptions = {}) {
+    this.genesis = genesis
+    this.options = options
+  }
 
   /** Opens the store when the node starts. */
   load(headers: HeaderSelection = 'newest'): StoredChain {

@@ -126,6 +126,10 @@ function dueAt({ due }: SharedMessage, node: number): number {
 }
 
 export class SimTransport {
+  readonly networkId: Uint8Array
+  readonly network: SimNetwork
+  readonly verifier: SyncVerifier
+  readonly host: TransportHost
   /** The number of messages sent, counted once per receiver. */
   messages = 0
   /** The number of gossip messages delivered, including duplicates. */
@@ -141,12 +145,11 @@ export class SimTransport {
   /** Successful signature checks, keyed by the object identity of the signature. */
   readonly #verifiedSignatures = new GenerationMap<Uint8Array, SignatureCheck>(MAX_CACHED_SIGNATURES)
 
-  constructor(
-    readonly networkId: Uint8Array,
-    readonly network: SimNetwork,
-    readonly verifier: SyncVerifier,
-    readonly host: TransportHost
-  ) {
+  constructor(networkId: Uint8Array, network: SimNetwork, verifier: SyncVerifier, host: TransportHost) {
+    this.networkId = networkId
+    this.network = network
+    this.verifier = verifier
+    this.host = host
     this.pool = new MessagePool(networkId)
     this.#peerIds = Array.from({ length: network.nodes }, (_, i) => String(i))
   }

@@ -133,6 +133,10 @@ export interface SimWork {
 }
 
 export class Simulation {
+  readonly scenario: Scenario
+  readonly platform: SimPlatform
+  readonly observer: SimObserver
+  readonly plan: FaultPlan
   readonly nodes: SimNode[] = []
   readonly genesis: Genesis
   readonly rules: ChainRules
@@ -161,11 +165,15 @@ export class Simulation {
 
   /** @param plan the faults to inject. Defaults to the plan derived from the scenario's seed. */
   constructor(
-    readonly scenario: Scenario,
-    readonly platform: SimPlatform,
-    readonly observer: SimObserver = {},
-    readonly plan: FaultPlan = planFaults(scenario)
+    scenario: Scenario,
+    platform: SimPlatform,
+    observer: SimObserver = {},
+    plan: FaultPlan = planFaults(scenario)
   ) {
+    this.scenario = scenario
+    this.platform = platform
+    this.observer = observer
+    this.plan = plan
     this.#cache = platform.cache ?? new VerificationCache()
     this.#verifiedBefore = this.#cache.stats().misses
     this.#log = new EventLog(observer.log?.bind(observer) ?? null)

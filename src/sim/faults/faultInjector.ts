@@ -50,15 +50,17 @@ export interface FaultTarget {
 }
 
 export class FaultInjector {
+  readonly plan: FaultPlan
+  readonly target: FaultTarget
   readonly #active = new Set<number>()
   /** The function that undoes each active fault, by its index in the plan. */
   readonly #undo = new Map<number, () => void>()
   #baseLossPermille = 0
 
-  constructor(
-    readonly plan: FaultPlan,
-    readonly target: FaultTarget
-  ) {}
+  constructor(plan: FaultPlan, target: FaultTarget) {
+    this.plan = plan
+    this.target = target
+  }
 
   /** Sets a base rate of message loss that is independent of the plan, for interactive controls. */
   setLoss(permille: number): void {

@@ -104,6 +104,11 @@ export function hallMixRun(options: HallMixOptions): Run {
 }
 
 class HallPlanner {
+  readonly random: Random
+  readonly nodes: number
+  readonly honest: number
+  readonly endMs: number
+  readonly isFounder: (node: number) => boolean
   readonly #faults: Fault[] = []
   /** The times in which each node is not in the hall, or is about to go. They never overlap. */
   readonly #absences: Span[][]
@@ -115,13 +120,12 @@ class HallPlanner {
    *   after which they would otherwise be a third of those that remain.
    * @param endMs all faults end by this time
    */
-  constructor(
-    readonly random: Random,
-    readonly nodes: number,
-    readonly honest: number,
-    readonly endMs: number,
-    readonly isFounder: (node: number) => boolean
-  ) {
+  constructor(random: Random, nodes: number, honest: number, endMs: number, isFounder: (node: number) => boolean) {
+    this.random = random
+    this.nodes = nodes
+    this.honest = honest
+    this.endMs = endMs
+    this.isFounder = isFounder
     this.#absences = Array.from({ length: nodes }, () => [])
     this.#settledAt = Math.min(endMs >> 1, 5000 + nodes * ARRIVAL_MS_PER_MEMBER)
   }

@@ -20,6 +20,7 @@ import type { Writes } from './faultPlan.ts'
 const LINK_DELAY_MS = 20
 
 export class NodeFaults implements FaultTarget {
+  readonly planWake: (node: SimNode) => void
   readonly network: SimNetwork
   readonly #host: SimHost
   readonly #queue: EventQueue<SimEvent>
@@ -34,8 +35,9 @@ export class NodeFaults implements FaultTarget {
     input: PassInput,
     monitor: RunMonitor,
     environment: SimEnvironment,
-    readonly planWake: (node: SimNode) => void
+    planWake: (node: SimNode) => void
   ) {
+    this.planWake = planWake
     this.network = host.network
     this.#host = host
     this.#queue = queue

@@ -124,15 +124,19 @@ export function closeLinksDuring(
 }
 
 class Planner {
+  readonly random: Random
+  readonly members: number
+  readonly clones: number
+  readonly endMs: number
   readonly #faults: Fault[] = []
 
   /** @param endMs faults start before this time */
-  constructor(
-    readonly random: Random,
-    readonly members: number,
-    readonly clones: number,
-    readonly endMs: number
-  ) {}
+  constructor(random: Random, members: number, clones: number, endMs: number) {
+    this.random = random
+    this.members = members
+    this.clones = clones
+    this.endMs = endMs
+  }
 
   plan(): Fault[] {
     const { random } = this

@@ -58,6 +58,9 @@ const lineOf = (line: number | null, source: string): number | null =>
   line !== null && line <= source.split('\n').length ? line : null
 
 export class CustomRulesRunner {
+  readonly sandbox: RulesSandbox
+  readonly script: CustomRules
+  readonly functionNames: readonly FunctionName[]
   /** The first script error of the run, and when it occurred. */
   firstError: CustomRulesError | null = null
   /** Returns the virtual time since the start of the run, in ms. */
@@ -74,11 +77,11 @@ export class CustomRulesRunner {
    */
   readonly #withholders = new Set<number>()
 
-  private constructor(
-    readonly sandbox: RulesSandbox,
-    readonly script: CustomRules,
-    readonly functionNames: readonly FunctionName[]
-  ) {}
+  private constructor(sandbox: RulesSandbox, script: CustomRules, functionNames: readonly FunctionName[]) {
+    this.sandbox = sandbox
+    this.script = script
+    this.functionNames = functionNames
+  }
 
   /**
    * @returns the rules, or a `bad-script` failure whose detail is a message for the user, with the

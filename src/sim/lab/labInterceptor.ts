@@ -76,6 +76,9 @@ export const randomForLink = (seed: number, from: number, to: number, now: numbe
   new Random(hashNumbers(seed, now, from, to), streams.named)
 
 export class LabInterceptor implements MessageInterceptor {
+  readonly seed: number
+  readonly nodes: number
+  readonly onSent: (sent: SentMessage) => void
   /** Whether all of a node's blocks and votes are dropped at the given time. */
   isQuiet: (node: number, now: number) => boolean = () => false
   /**
@@ -91,12 +94,10 @@ export class LabInterceptor implements MessageInterceptor {
    */
   readonly #counts = new Map<number, Uint8Array>()
 
-  constructor(
-    readonly seed: number,
-    readonly nodes: number,
-    actions: readonly LabAction[],
-    readonly onSent: (sent: SentMessage) => void
-  ) {
+  constructor(seed: number, nodes: number, actions: readonly LabAction[], onSent: (sent: SentMessage) => void) {
+    this.seed = seed
+    this.nodes = nodes
+    this.onSent = onSent
     const byName = new Map<string, MessageAction[]>()
     for (const action of actions) {
       if (!('message' in action)) continue

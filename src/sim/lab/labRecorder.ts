@@ -29,6 +29,9 @@ const emptyMessages = (): Rows<MessageColumns> => ({
 const emptyEvents = (): Rows<TraceEventColumns> => ({ mark: [], node: [], height: [], block: [], at: [], offender: [] })
 
 export class LabRecorder {
+  readonly networkId: Uint8Array
+  readonly start: number
+  readonly lostAfterMs: number
   #messages = emptyMessages()
   #events = emptyEvents()
   #blocks: LabBlock[] = []
@@ -44,11 +47,11 @@ export class LabRecorder {
    * @param start The virtual time at which the run began.
    * @param lostAfterMs How long a message that never arrives is shown in flight.
    */
-  constructor(
-    readonly networkId: Uint8Array,
-    readonly start: number,
-    readonly lostAfterMs: number
-  ) {}
+  constructor(networkId: Uint8Array, start: number, lostAfterMs: number) {
+    this.networkId = networkId
+    this.start = start
+    this.lostAfterMs = lostAfterMs
+  }
 
   recordMessage({ name, hash, message, sentAt, arriveAt, userAction }: SentMessage, lossReason: Fate): void {
     const rows = this.#messages

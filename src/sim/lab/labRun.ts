@@ -195,6 +195,9 @@ function withCustomRules(scenario: Scenario, customRules: CustomRulesRunner, nam
 }
 
 export class LabRun {
+  readonly scenario: Scenario
+  readonly script: LabScript
+  readonly customRules: CustomRulesRunner | null
   readonly simulation: Simulation
   readonly about: LabRoom
   readonly #recorder: LabRecorder
@@ -206,11 +209,14 @@ export class LabRun {
   #hasHalted = false
 
   constructor(
-    readonly scenario: Scenario,
-    readonly script: LabScript,
+    scenario: Scenario,
+    script: LabScript,
     platform: SimPlatform,
-    readonly customRules: CustomRulesRunner | null = null
+    customRules: CustomRulesRunner | null = null
   ) {
+    this.scenario = scenario
+    this.script = script
+    this.customRules = customRules
     const { nodes, seed, latencyMs, blockIntervalMs, mode } = scenario
     const silent = script.acts.filter(action => action.do === 'lie' && action.how === 'quiet')
     const interceptor = new LabInterceptor(seed, nodes, script.acts, sent => {

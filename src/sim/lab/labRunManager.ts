@@ -18,6 +18,8 @@ const MAX_OPEN_RUNS = 8
 const NO_SUCH_RUN: ApiFailure = { ok: false, code: 'no-such-run', message: 'This run is no longer open.' }
 
 export class LabRunManager {
+  readonly platform: () => Promise<SimPlatform>
+  readonly openSandbox?: () => Promise<RulesSandbox>
   readonly #runs = new Map<number, LabRun>()
   #lastId = 0
 
@@ -28,10 +30,10 @@ export class LabRunManager {
    * @param openSandbox Loads the sandbox for custom rules. If omitted, runs with custom rules are
    *   rejected.
    */
-  constructor(
-    readonly platform: () => Promise<SimPlatform>,
-    readonly openSandbox?: () => Promise<RulesSandbox>
-  ) {}
+  constructor(platform: () => Promise<SimPlatform>, openSandbox?: () => Promise<RulesSandbox>) {
+    this.platform = platform
+    this.openSandbox = openSandbox
+  }
 
   async open(script: LabScript): Promise<ApiResult<LabRoom & { id: number }>> {
     const scenario = scenarioOfScript(script)

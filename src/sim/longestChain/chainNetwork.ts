@@ -14,6 +14,8 @@ type MessageFault = Extract<LabAction, { message: unknown }>
 type TimedFault = Exclude<LabAction, MessageFault>
 
 export class ChainNetwork {
+  readonly script: ChainScript
+  readonly latencyMs: readonly [number, number]
   readonly #links: SimNetwork
   readonly #timedFaults: TimedFault[] = []
   readonly #messageFaults = new Map<string, MessageFault[]>()
@@ -22,10 +24,9 @@ export class ChainNetwork {
   /** How many block messages each link has carried, by height and link. */
   readonly #sentCounts = new Map<number, number>()
 
-  constructor(
-    readonly script: ChainScript,
-    readonly latencyMs: readonly [number, number]
-  ) {
+  constructor(script: ChainScript, latencyMs: readonly [number, number]) {
+    this.script = script
+    this.latencyMs = latencyMs
     this.#links = new SimNetwork(script.nodes, latencyMs, new Random(script.seed, streams.network))
     for (const fault of script.acts.filter(affectsLongestChain)) {
       if ('message' in fault) {

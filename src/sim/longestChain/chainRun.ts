@@ -32,6 +32,8 @@ interface Delivery {
 }
 
 export class ChainRun {
+  readonly script: ChainScript
+  readonly options: ChainRunOptions
   /** All blocks by id, including private ones. */
   readonly blocks: ChainBlock[] = [{ id: GENESIS, parent: -1, height: 0, miner: -1, minedAt: 0, publishedAt: 0 }]
   /** Each node's current tip. */
@@ -46,10 +48,9 @@ export class ChainRun {
   readonly #recorded: { tips: TipChange[]; messages: ChainMessage[] } | null
 
   /** The script is not validated here. Use `traceLongestChain` for a user's script. */
-  constructor(
-    readonly script: ChainScript,
-    readonly options: ChainRunOptions = {}
-  ) {
+  constructor(script: ChainScript, options: ChainRunOptions = {}) {
+    this.script = script
+    this.options = options
     const nodes = Array.from({ length: script.nodes }, (_, node) => node)
     this.tips = nodes.map(() => GENESIS)
     this.#known = nodes.map(() => new Set([GENESIS]))

@@ -25,15 +25,15 @@ export function drawExponential(random: Random): number {
 }
 
 export class MiningSchedule {
+  readonly intervalMs: number
+  readonly power: readonly number[]
   readonly #random: Random
   readonly #totalPower: number
   #time = 0
 
-  constructor(
-    seed: number,
-    readonly intervalMs: number,
-    readonly power: readonly number[]
-  ) {
+  constructor(seed: number, intervalMs: number, power: readonly number[]) {
+    this.intervalMs = intervalMs
+    this.power = power
     this.#random = new Random(seed, streams.mining)
     this.#totalPower = power.reduce((sum, each) => sum + each, 0)
   }

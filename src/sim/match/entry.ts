@@ -16,6 +16,9 @@ import { presetMove } from './presetPlayer.ts'
 import { ScriptPlayer } from './scriptPlayer.ts'
 
 export class Entry implements Viewer {
+  readonly entrant: Entrant
+  readonly seat: number
+  readonly seed: number
   readonly config: ProducerConfig
   readonly personality: Personality
   readonly script: ScriptPlayer | null
@@ -27,12 +30,10 @@ export class Entry implements Viewer {
   memes = 0
   readonly #random: Random
 
-  constructor(
-    readonly entrant: Entrant,
-    readonly seat: number,
-    readonly seed: number,
-    sandbox: ScriptRunner
-  ) {
+  constructor(entrant: Entrant, seat: number, seed: number, sandbox: ScriptRunner) {
+    this.entrant = entrant
+    this.seat = seat
+    this.seed = seed
     const { toml, script } = entrant.program
     const { config } = parseConfig(toml)
     assert(config !== null, 'an entrant with an invalid configuration must not play')

@@ -44,6 +44,7 @@ export async function playSeed(job: SeedJob, sandbox: ScriptRunner, onTurn?: () 
 }
 
 export class Match {
+  readonly job: SeedJob
   /** The turns so far. */
   readonly turns: MatchTurn[] = []
   /** By seat. */
@@ -64,10 +65,8 @@ export class Match {
   #pacts: readonly Pact[] = []
   #chances: readonly number[]
 
-  constructor(
-    readonly job: SeedJob,
-    sandbox: ScriptRunner
-  ) {
+  constructor(job: SeedJob, sandbox: ScriptRunner) {
+    this.job = job
     const { entrants, seed, follow } = job
     this.#order = new Random(seed, streams.seats)
     this.#indexAt = this.#shuffled(entrants.length)

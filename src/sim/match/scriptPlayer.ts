@@ -14,16 +14,19 @@ const STRIKES: readonly ScriptFailure[] = ['out-of-fuel', 'out-of-memory']
 const FATAL: readonly ScriptFailure[] = ['syntax', 'no-decide', 'killed']
 
 export class ScriptPlayer {
+  readonly source: string
+  readonly bounds: DecisionBounds
+  readonly sandbox: ScriptRunner
   memory: unknown = null
   readonly log: LogLine[] = []
   failedTurns = 0
   #strikes = 0
 
-  constructor(
-    readonly source: string,
-    readonly bounds: DecisionBounds,
-    readonly sandbox: ScriptRunner
-  ) {}
+  constructor(source: string, bounds: DecisionBounds, sandbox: ScriptRunner) {
+    this.source = source
+    this.bounds = bounds
+    this.sandbox = sandbox
+  }
 
   get isStopped(): boolean {
     return this.#strikes >= MAX_STRIKES

@@ -167,6 +167,7 @@ interface ReplicaState {
 
 /** The state graphs of all honest replicas, discovered by running them. */
 class ReplicaGraph {
+  readonly table: ModelContext
   /** Indexed by replica number, then by state id. */
   readonly states: ReplicaState[][] = Array.from({ length: HONEST }, () => [])
   /** True once a replica has more than `MAX_REPLICA_STATES` states. The search must then end. */
@@ -177,7 +178,9 @@ class ReplicaGraph {
   readonly #auditSamples: { state: ReplicaState; before: ReplicaState; code: number }[] = []
   #mergeCount = 0
 
-  constructor(readonly table: ModelContext) {}
+  constructor(table: ModelContext) {
+    this.table = table
+  }
 
   start(number: number): ReplicaState {
     return this.#intern(new Replica(this.table, number), null, -1)
@@ -398,6 +401,7 @@ function columnsFor(size: number) {
 }
 
 class Explorer {
+  readonly options: ExploreOptions
   readonly #table: ModelContext
   readonly #graph: ReplicaGraph
   readonly #quorum: number
@@ -411,7 +415,8 @@ class Explorer {
   #transitions = 0
   #progressChecked = 0
 
-  constructor(readonly options: ExploreOptions) {
+  constructor(options: ExploreOptions) {
+    this.options = options
     this.#table = new ModelContext(options.rules ?? {})
     this.#graph = new ReplicaGraph(this.#table)
     this.#quorum = options.quorum ?? QUORUM

@@ -77,6 +77,7 @@ export interface ReplicaRules {
  * `blocks`, and 0 is genesis.
  */
 export class ModelContext {
+  readonly replicaRules: ReplicaRules
   readonly rules: ChainRules
   readonly signers: readonly Signer[]
   readonly state: WorldState
@@ -92,7 +93,8 @@ export class ModelContext {
   readonly #votes = new Map<number, Vote>()
   readonly #keys: readonly string[]
 
-  constructor(readonly replicaRules: ReplicaRules) {
+  constructor(replicaRules: ReplicaRules) {
+    this.replicaRules = replicaRules
     this.signers = Array.from({ length: REPLICA_COUNT }, (_, i) =>
       createInsecureSigner(taggedHash('explore-key', u32le(i)), undefined, MODEL_VRF)
     )
@@ -279,6 +281,8 @@ export type Step =
   | { do: 'crash' }
 
 export class Replica {
+  readonly table: ModelContext
+  readonly number: number
   #tree: BlockTree
   #rounds: RankedRounds
   now = START_MS
@@ -298,10 +302,9 @@ export class Replica {
   #proof: Certificate | null = null
   readonly #certificates: Certificate[] = []
 
-  constructor(
-    readonly table: ModelContext,
-    readonly number: number
-  ) {
+  constructor(table: ModelContext, number: number) {
+    this.table = table
+    this.number = number
     this.#tree = new BlockTree(
       table.rules,
       rootEntry(table.rules.networkId, genesisHeader(table.rules.genesis.time, table.state), table.state)

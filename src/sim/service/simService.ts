@@ -40,6 +40,9 @@ import { SimPlayer } from './simPlayer.ts'
 const NOT_STARTED: ApiFailure = { ok: false, code: 'not-started', message: 'No simulation is running.' }
 
 export class SimService implements SimApi {
+  readonly platform: () => Promise<SimPlatform>
+  readonly clock: Clock
+  readonly contestPlatform?: ContestPlatform
   readonly #lab: LabRunManager
   #player: SimPlayer | null = null
   #starting: Promise<void> = Promise.resolve()
@@ -52,11 +55,14 @@ export class SimService implements SimApi {
    * @param contestPlatform Needed only to play the rooms of a contest.
    */
   constructor(
-    readonly platform: () => Promise<SimPlatform>,
-    readonly clock: Clock,
+    platform: () => Promise<SimPlatform>,
+    clock: Clock,
     openSandbox?: () => Promise<RulesSandbox>,
-    readonly contestPlatform?: ContestPlatform
+    contestPlatform?: ContestPlatform
   ) {
+    this.platform = platform
+    this.clock = clock
+    this.contestPlatform = contestPlatform
     this.#lab = new LabRunManager(platform, openSandbox)
   }
 

@@ -58,6 +58,8 @@ interface Progress {
 }
 
 export class ChannelUsers {
+  private readonly simulation: Simulation
+  private readonly queue: EventQueue<() => void>
   readonly checks: ChannelChecks
   /** By the user's name and the channel. */
   readonly progress = new Map<string, Progress>()
@@ -68,10 +70,9 @@ export class ChannelUsers {
   #earlierReply: SignedChannelReply = { proof: [], batches: [] }
   #posted = 0
 
-  constructor(
-    private readonly simulation: Simulation,
-    private readonly queue: EventQueue<() => void>
-  ) {
+  constructor(simulation: Simulation, queue: EventQueue<() => void>) {
+    this.simulation = simulation
+    this.queue = queue
     this.checks = new ChannelChecks(simulation.checkers)
     this.#random = new Random(simulation.scenario.seed, streams.channels)
     queue.push(simulation.now, () => this.#readAll())

@@ -13,6 +13,8 @@ const MAX_TIMED_ATTEMPTS = 3
 const FATAL_FAILURES: readonly ScriptFailure[] = ['syntax', 'no-decide', 'killed', 'unavailable']
 
 export class ContestScript implements ScriptRunner {
+  readonly sandbox: ScriptRunner
+  readonly onCall: () => void
   /** Resolves once the latest call has its result. */
   answered: Promise<unknown> = Promise.resolve()
   /** The error that ends the entry, or null. */
@@ -21,10 +23,10 @@ export class ContestScript implements ScriptRunner {
   warning: EntryProblem | null = null
   #lastError: EntryProblem | null = null
 
-  constructor(
-    readonly sandbox: ScriptRunner,
-    readonly onCall: () => void
-  ) {}
+  constructor(sandbox: ScriptRunner, onCall: () => void) {
+    this.sandbox = sandbox
+    this.onCall = onCall
+  }
 
   readonly listener: ScriptListener = ({ kind, text, line }) => {
     if (kind === 'error') this.warning ??= { part: 'script', line, message: text }

@@ -7,11 +7,14 @@ import type { WorldState } from '#core/state/worldState'
 import type { NodeCore } from '#node/full/nodeCore'
 
 export class ContestTally {
+  readonly blocks: number
   #turnsLost = 0
   #lastState: WorldState | null = null
 
   /** @param blocks the number of final blocks that count */
-  constructor(readonly blocks: number) {}
+  constructor(blocks: number) {
+    this.blocks = blocks
+  }
 
   get isComplete(): boolean {
     return this.#lastState !== null

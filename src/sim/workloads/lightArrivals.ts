@@ -111,6 +111,7 @@ function planLightVisits({ seed, lightNodes = 0, nodes, healAtMs, virtualMs }: S
 }
 
 export class LightArrivals {
+  readonly simulation: Simulation
   /** The public keys (hex) of the light nodes that have arrived. */
   readonly keys = new Set<string>()
   /** Null unless the scenario has posts. */
@@ -124,10 +125,8 @@ export class LightArrivals {
   /** The light node that follows the server's feed, if any. */
   #follower: LightVisitor | null = null
 
-  constructor(
-    readonly simulation: Simulation,
-    visits: readonly LightVisit[] = planLightVisits(simulation.scenario)
-  ) {
+  constructor(simulation: Simulation, visits: readonly LightVisit[] = planLightVisits(simulation.scenario)) {
+    this.simulation = simulation
     const { now, platform, scenario } = simulation
     this.#queue = new EventQueue(now)
     this.#random = new Random(scenario.seed, streams.lightNodes)

@@ -89,6 +89,9 @@ export interface CrowdReport {
 }
 
 export class LightCrowd {
+  private readonly simulation: Simulation
+  private readonly byzantineServers: ReadonlySet<number>
+  private readonly verify: (check: SignatureCheck) => boolean
   readonly lights: SimLightNode[] = []
   readonly report: CrowdReport = { heads: 0, changes: 0, values: 0, forgedReplies: 0, wrong: [] }
   /** The blocks that honest full nodes have finalised, by height. */
@@ -106,12 +109,15 @@ export class LightCrowd {
    * @param verify verifies a signature
    */
   constructor(
-    private readonly simulation: Simulation,
+    simulation: Simulation,
     count: number,
-    private readonly byzantineServers: ReadonlySet<number>,
-    private readonly verify: (check: SignatureCheck) => boolean,
+    byzantineServers: ReadonlySet<number>,
+    verify: (check: SignatureCheck) => boolean,
     random: Random
   ) {
+    this.simulation = simulation
+    this.byzantineServers = byzantineServers
+    this.verify = verify
     this.#random = random
     this.#fakeValidators = Array.from({ length: FAKE_VALIDATOR_COUNT }, () => createInsecureSigner(random.bytes(32)))
     for (let i = 0; i < count; i++) this.#join()

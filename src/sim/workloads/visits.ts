@@ -66,11 +66,14 @@ type Span = readonly [number, number]
 
 /** Collects the nodes and faults that the patterns of visitor behaviour (habits) add to a run. */
 class VisitPlanner {
+  readonly endMs: number
   readonly faults: Fault[] = []
   /** The number of nodes so far, including the server. */
   nodes = 1
 
-  constructor(readonly endMs: number) {}
+  constructor(endMs: number) {
+    this.endMs = endMs
+  }
 
   /** Allocates a node with a new key and returns its number. */
   newcomer(): number {

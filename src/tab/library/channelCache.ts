@@ -18,14 +18,16 @@ export function withChannelCache(networkId: string, read: ReadChannel): ReadChan
 }
 
 class ChannelCache {
+  private readonly networkId: string
+  private readonly read: ReadChannel
   readonly #store = new ChannelStore<ChannelRun>()
   /** What has been loaded for the readers that are still catching up. */
   readonly #loaded = new Map<string, ChannelRun | null>()
 
-  constructor(
-    private readonly networkId: string,
-    private readonly read: ReadChannel
-  ) {}
+  constructor(networkId: string, read: ReadChannel) {
+    this.networkId = networkId
+    this.read = read
+  }
 
   async readAfter(channel: string, cursor: ChannelCursor, above: number): Promise<ApiResult<ChannelStep>> {
     const step = await this.read(channel, cursor, above)

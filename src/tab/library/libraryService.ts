@@ -32,14 +32,16 @@ interface Subscriber {
 const DONE = { ok: true, value: null } as const
 
 export class LibraryService implements Omit<WorkerCalls, keyof LightNodeCalls> {
+  private readonly open: OpenLibraryNode
+  private readonly post: (message: WorkerMessage) => void
   #opened: LibraryNode | null = null
   readonly #subscribers = new Map<number, Subscriber>()
   #sentTransactions: OwnTransaction[] | null = null
 
-  constructor(
-    private readonly open: OpenLibraryNode,
-    private readonly post: (message: WorkerMessage) => void
-  ) {}
+  constructor(open: OpenLibraryNode, post: (message: WorkerMessage) => void) {
+    this.open = open
+    this.post = post
+  }
 
   async handle({ id, method, args }: Call): Promise<void> {
     type Methods = Record<string, (...args: unknown[]) => ApiResult<unknown>>

@@ -30,6 +30,8 @@ const idleHandlers: NetworkHandlers = {
 }
 
 export class DeferredNetwork implements Network {
+  readonly inner: Network
+  readonly onKeyRunsElsewhere?: () => void
   #handlers: NetworkHandlers = idleHandlers
   #started: Promise<void> | null = null
   #linkWaiters: (() => void)[] = []
@@ -38,10 +40,9 @@ export class DeferredNetwork implements Network {
   #hasChosenFeed = false
 
   /** @param onKeyRunsElsewhere called as the network stops for that reason, even before the node exists */
-  constructor(
-    readonly inner: Network,
-    readonly onKeyRunsElsewhere?: () => void
-  ) {
+  constructor(inner: Network, onKeyRunsElsewhere?: () => void) {
+    this.inner = inner
+    this.onKeyRunsElsewhere = onKeyRunsElsewhere
     inner.follow?.('headers')
   }
 

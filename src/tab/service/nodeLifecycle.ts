@@ -39,6 +39,7 @@ export async function catchAsFailure<T>(work: () => Promise<ApiResult<T>>): Prom
 }
 
 export class NodeLifecycle {
+  readonly rtcPort: Promise<MessagePort | null>
   /** Set as soon as the starting node has opened its key. */
   keyedStore: KeyedStore | undefined
   /**
@@ -57,7 +58,8 @@ export class NodeLifecycle {
   #eventSeq = 0
   #socialWatched = false
 
-  constructor(readonly rtcPort: Promise<MessagePort | null>) {
+  constructor(rtcPort: Promise<MessagePort | null>) {
+    this.rtcPort = rtcPort
     this.keyRunsElsewhere = new Promise(resolve => (this.#reportKeyRunsElsewhere = resolve))
   }
 

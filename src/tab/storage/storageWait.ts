@@ -13,6 +13,8 @@ const WAITING_FOR_TAB =
   'Waiting for another tab that holds this agent and does not respond. Switch to that tab or close it.'
 
 export class StorageWait {
+  private readonly warn: (message: string) => void
+  private readonly onProgress: (message: string) => void
   #timer: ReturnType<typeof setTimeout> | undefined
   #hasWarned = false
 
@@ -20,10 +22,10 @@ export class StorageWait {
    * @param onProgress called when a slow storage step has finished, so that its warning can be
    *   cleared
    */
-  constructor(
-    private readonly warn: (message: string) => void,
-    private readonly onProgress: (message: string) => void
-  ) {}
+  constructor(warn: (message: string) => void, onProgress: (message: string) => void) {
+    this.warn = warn
+    this.onProgress = onProgress
+  }
 
   /** Waits for one storage step without a time limit, and warns if it is slow. */
   async for<T>(step: Promise<T>): Promise<T> {

@@ -29,15 +29,19 @@ const SILENCE_CHANCE = { twins: 300, twinsIfContested: 600, holders: 500 }
 const BYZANTINE_CHANCE = { mutate: 120, mutateLater: 40, misbehave: 250, misbehaveLater: 30, misbehaveAtOnce: 700 }
 
 export class Attacker {
+  readonly protocol: Protocol
+  readonly attacks: readonly Attack[]
+  readonly observations: Observations
+  readonly random: Random
   /** The conditions are mutated in turn, so that none is left out. */
   #mutations = 0
 
-  constructor(
-    readonly protocol: Protocol,
-    readonly attacks: readonly Attack[],
-    readonly observations: Observations,
-    readonly random: Random
-  ) {}
+  constructor(protocol: Protocol, attacks: readonly Attack[], observations: Observations, random: Random) {
+    this.protocol = protocol
+    this.attacks = attacks
+    this.observations = observations
+    this.random = random
+  }
 
   /** The simplest attack, which also shows how long the others wait for a node. */
   withoutNode(node: number, how: 'crash' | 'cut'): RandomNemesis {

@@ -41,6 +41,8 @@ function hasHigherNumber({ text }: TracedMessage, others: readonly TracedMessage
 }
 
 export class Features {
+  readonly run: RunResult
+  readonly isEligible: (step: number) => boolean
   /** The key and the number of each message's round. */
   readonly #rounds: { key: string | undefined; round: number }[] = []
   readonly #spreads = new Map<string | null, Spread>()
@@ -48,10 +50,9 @@ export class Features {
   readonly #abandoned: Spread[]
 
   /** @param isEligible whether a step may be reported */
-  constructor(
-    readonly run: RunResult,
-    readonly isEligible: (step: number) => boolean
-  ) {
+  constructor(run: RunResult, isEligible: (step: number) => boolean) {
+    this.run = run
+    this.isEligible = isEligible
     const roundKey = roundKeyOf(run.messages)
     let carried: Spread[] = []
     run.messages.forEach(({ from, to, text, sentInStep, receivedInStep }, index) => {

@@ -47,6 +47,10 @@ function end(faults: readonly Ongoing[], at: number): void {
 }
 
 export class RandomNemesis implements Nemesis {
+  readonly plan: Plan
+  readonly style: Style
+  readonly startsAt: number
+  readonly stopsAt: number
   /** The last type of message that each instance sent. */
   readonly #lastSent = new Map<number, string>()
   readonly #phases = new Set<string>()
@@ -60,12 +64,12 @@ export class RandomNemesis implements Nemesis {
   /** The faults on the latest phase of each type. */
   readonly #phaseFaults = new Map<string, Ongoing[]>()
 
-  constructor(
-    readonly plan: Plan,
-    readonly style: Style,
-    readonly startsAt: number,
-    readonly stopsAt: number
-  ) {}
+  constructor(plan: Plan, style: Style, startsAt: number, stopsAt: number) {
+    this.plan = plan
+    this.style = style
+    this.startsAt = startsAt
+    this.stopsAt = stopsAt
+  }
 
   observe({ at, instance }: Step, actions: readonly Action[]): void {
     const { scenario, instances, byzantine } = this.plan

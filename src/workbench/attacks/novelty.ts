@@ -27,14 +27,13 @@ interface Feature {
 type Kind = 'steps' | 'decisions' | 'newRounds' | 'races'
 
 export class Novelty {
+  readonly random: Random
   /** A kind that appears twice gets twice the runs. */
   readonly #kinds: Kind[] = ['steps', 'steps', 'decisions', 'decisions']
   readonly #features: Map<Kind, Map<string, Feature>>
 
-  constructor(
-    readonly random: Random,
-    attacks: readonly Attack[]
-  ) {
+  constructor(random: Random, attacks: readonly Attack[]) {
+    this.random = random
     if (attacks.includes('delay')) this.#kinds.push('newRounds')
     if (attacks.includes('restart')) this.#kinds.push('races')
     this.#features = new Map(this.#kinds.map(kind => [kind, new Map<string, Feature>()]))

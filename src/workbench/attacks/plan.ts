@@ -12,6 +12,10 @@ export function sample(random: Random, items: readonly number[], count: number):
 }
 
 export class Plan {
+  readonly settings: ProtocolSettings
+  readonly attacks: readonly Attack[]
+  readonly scenario: Scenario
+  readonly random: Random
   /** The nodes and their twins. */
   readonly instances: number[]
   /** These and the clients. */
@@ -20,12 +24,11 @@ export class Plan {
   /** Whether the network may keep a message back, for a while or altogether. */
   readonly canHold: boolean
 
-  constructor(
-    readonly settings: ProtocolSettings,
-    readonly attacks: readonly Attack[],
-    readonly scenario: Scenario,
-    readonly random: Random
-  ) {
+  constructor(settings: ProtocolSettings, attacks: readonly Attack[], scenario: Scenario, random: Random) {
+    this.settings = settings
+    this.attacks = attacks
+    this.scenario = scenario
+    this.random = random
     this.instances = idsOf(settings.nodes + scenario.twins.length)
     this.everyone = idsOf(this.instances.length + clientsOf(settings))
     this.byzantine = this.instances.filter(each => scenario.twins.includes(this.idOf(each)))

@@ -30,10 +30,13 @@ export function piecesOf(text: string): string[] {
 
 /** Every request may be repeated. A failure's detail is a sentence. */
 export class MatchLine {
-  constructor(
-    private readonly role: MatchMessage['role'],
-    private readonly credential: () => string | null
-  ) {}
+  private readonly role: MatchMessage['role']
+  private readonly credential: () => string | null
+
+  constructor(role: MatchMessage['role'], credential: () => string | null) {
+    this.role = role
+    this.credential = credential
+  }
 
   ask<Reply>(request: MatchRequest, schema: v.GenericSchema<unknown, Reply>): Promise<Result<Reply>> {
     const pieces = piecesOf(JSON.stringify(request))

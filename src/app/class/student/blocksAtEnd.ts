@@ -11,10 +11,12 @@ export interface BlockCount {
 }
 
 export class BlocksAtEnd {
+  private readonly storage: Storage | null
   #latest: Partial<Record<keyof BlockCount, unknown>>
 
   /** @param storage lets the count survive a reload */
-  constructor(private readonly storage: Storage | null) {
+  constructor(storage: Storage | null) {
+    this.storage = storage
     this.#latest = loadFields(storage, STORAGE_KEY)
   }
 

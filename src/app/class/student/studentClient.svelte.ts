@@ -47,6 +47,7 @@ const OUTSIDE_CODES = ['needs-code', 'wrong-code']
 type Answer = Extract<StudentCommand, { kind: 'answer' }>
 
 export class StudentClient {
+  readonly tab: TabNode
   board = $state.raw<ClassBoard | null>(null)
   /** The public board of a lesson for which this page lacks the code or a name. */
   lessonOutside = $state.raw<ClassBoard | null>(null)
@@ -90,10 +91,8 @@ export class StudentClient {
   readonly #unsubscribe: () => void
 
   /** @param onnext called when a new room replaces this browser-only room */
-  constructor(
-    readonly tab: TabNode,
-    onnext: () => void
-  ) {
+  constructor(tab: TabNode, onnext: () => void) {
+    this.tab = tab
     this.#unsubscribe = onTabClassEvent(event => {
       if (!tab.ownNetwork) return
       if (event === 'open') void this.sync()

@@ -8,9 +8,12 @@ import type { ClassClient, SendCommand } from '../classClient.svelte.ts'
 const SLOW_COMMAND_MS = 3000
 
 export class CommandSender {
+  private readonly client: Pick<ClassClient, 'send'>
   notice = $state('')
 
-  constructor(private readonly client: Pick<ClassClient, 'send'>) {}
+  constructor(client: Pick<ClassClient, 'send'>) {
+    this.client = client
+  }
 
   readonly send: SendCommand = async (command: TeacherCommand) => {
     // A new room has its own sign of progress.

@@ -38,15 +38,17 @@ class Viewing {
 }
 
 export class Attempt {
+  readonly text: QuestionText
+  readonly experiment: Experiment<Outcome | Evidence>
   guess = $state<string | null>(null)
   outcome = $state.raw<Outcome | null>(null)
   /** The evidence of a second question, which the student watches before the verdict. */
   readonly evidence = new Viewing()
 
-  constructor(
-    readonly text: QuestionText,
-    readonly experiment: Experiment<Outcome | Evidence>
-  ) {}
+  constructor(text: QuestionText, experiment: Experiment<Outcome | Evidence>) {
+    this.text = text
+    this.experiment = experiment
+  }
 
   get isCorrect(): boolean {
     return this.outcome !== null && this.outcome.answer === this.guess

@@ -10,6 +10,7 @@ import type { Sampling } from './measurements.ts'
 const SETTLE_MS = 150
 
 export class AttackLab<Kind extends Attack, Results> {
+  readonly connection: Connection<SimApi>
   /** The newest sample, which stays on screen until the next one arrives. */
   sample = $state.raw<{ attack: Kind; number: number; run: AttackRun } | null>(null)
   /** The results so far. Those for the previous settings stay until the first batches are done. */
@@ -21,7 +22,8 @@ export class AttackLab<Kind extends Attack, Results> {
   #measuring = new AbortController()
   #latestSample = 0
 
-  constructor(readonly connection: Connection<SimApi>) {
+  constructor(connection: Connection<SimApi>) {
+    this.connection = connection
     connection.onFailure(message => this.#fail(message))
   }
 

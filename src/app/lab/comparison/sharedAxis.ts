@@ -19,15 +19,13 @@ export interface Period {
 }
 
 export class SharedAxis {
+  readonly period: Period
   /** The position at the start of each bin, from 0 to 1. */
   readonly #positions = new Float64Array(BINS + 1)
   readonly #binMs: number
 
-  constructor(
-    readonly period: Period,
-    traces: readonly Trace[],
-    waits: readonly Period[] = []
-  ) {
+  constructor(period: Period, traces: readonly Trace[], waits: readonly Period[] = []) {
+    this.period = period
     this.#binMs = Math.max(1, period.to - period.from) / BINS
     const weights = new Float64Array(BINS).fill(IDLE_WEIGHT)
     const fill = (weight: number, from: number, to: number) =>

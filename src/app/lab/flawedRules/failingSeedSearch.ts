@@ -7,14 +7,17 @@ import type { RandomInt } from '../search/faultSearch.ts'
 const MAX_SEED = 100_000
 
 export class FailingSeedSearch {
+  readonly api: Pick<SimApi, 'asWritten'>
+  readonly rule: string
+  readonly randomInt: RandomInt
   /** Set this to false to stop the search after the current run. */
   isRunning = true
 
-  constructor(
-    readonly api: Pick<SimApi, 'asWritten'>,
-    readonly rule: string,
-    readonly randomInt: RandomInt = secureRandomInt
-  ) {}
+  constructor(api: Pick<SimApi, 'asWritten'>, rule: string, randomInt: RandomInt = secureRandomInt) {
+    this.api = api
+    this.rule = rule
+    this.randomInt = randomInt
+  }
 
   /**
    * @param onProgress receives the number of runs tried so far

@@ -18,13 +18,15 @@ export const runTrial = (api: SimApi, id: string, seed: number | null): Promise<
 
 /** Plays back the two recorded runs of a flawed rule. It opens at the failure. */
 export class TrialPlayback extends Playback {
+  readonly report: FlawedRuleReport
   side = $state<TrialSide>('written')
   readonly traces: Record<TrialSide, Trace>
   /** Null if the flawed rule does not fail with this seed. */
   readonly failure: Failure | null
 
-  constructor(readonly report: FlawedRuleReport) {
+  constructor(report: FlawedRuleReport) {
     super()
+    this.report = report
     const traceOf = (side: TrialSide): Trace => {
       const { room, piece } = report.runs![side]
       // One flawed rule keeps its own pace, and its room has only a nominal block interval.

@@ -16,6 +16,8 @@ const guesses = $state(loadWork('predictions'))
 
 /** Create it while a component initialises, because it registers effects. */
 export class LevelRun {
+  readonly level: Level
+  readonly lab: Lab
   #answer = $state.raw<Answer>({})
   /** The script of the solution that the user asked to see. It does not count as solving. */
   #revealed = $state.raw<LabScript | null>(null)
@@ -41,10 +43,9 @@ export class LevelRun {
   readonly success: Success | null = $derived(this.verdict?.isSolved === true ? this.verdict : null)
   readonly isSolved: boolean = $derived(this.success !== null)
 
-  constructor(
-    readonly level: Level,
-    readonly lab: Lab
-  ) {
+  constructor(level: Level, lab: Lab) {
+    this.level = level
+    this.lab = lab
     const progress = loadSolvedLevels()
     $effect(() => {
       if (!this.isSolved) return

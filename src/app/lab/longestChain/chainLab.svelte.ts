@@ -30,6 +30,9 @@ interface Runs {
 }
 
 export class ChainLab extends Playhead {
+  readonly connection: Connection<SimApi>
+  readonly cast: Cast | null
+  readonly withBft: boolean
   /** The newest script. While it is being simulated, `trace` still shows the previous one. */
   script = $state.raw<SharedScript>(null!)
   runs = $state.raw<Runs | null>(null)
@@ -51,12 +54,11 @@ export class ChainLab extends Playhead {
   })
 
   /** @param withBft whether each script also runs under BFT */
-  constructor(
-    readonly connection: Connection<SimApi>,
-    readonly cast: Cast | null,
-    readonly withBft: boolean
-  ) {
+  constructor(connection: Connection<SimApi>, cast: Cast | null, withBft: boolean) {
     super()
+    this.connection = connection
+    this.cast = cast
+    this.withBft = withBft
     connection.onFailure(message => (this.failure = message))
   }
 

@@ -22,6 +22,9 @@ export interface RoomInfo {
 }
 
 export class RoomPlayback extends Playback {
+  readonly fetchPast: (since: number) => Promise<ApiResult<ArrivalHistory>>
+  readonly roomInfo: () => RoomInfo
+  readonly firstHeight: number | null
   room = $state.raw<RecordedRoom | null>(null)
   /** The reason why the recording could not be loaded, or null. */
   failure = $state<string | null>(null)
@@ -30,11 +33,14 @@ export class RoomPlayback extends Playback {
 
   /** @param firstHeight the height at which the replay opens, or null for the latest final one */
   constructor(
-    readonly fetchPast: (since: number) => Promise<ApiResult<ArrivalHistory>>,
-    readonly roomInfo: () => RoomInfo,
-    readonly firstHeight: number | null = null
+    fetchPast: (since: number) => Promise<ApiResult<ArrivalHistory>>,
+    roomInfo: () => RoomInfo,
+    firstHeight: number | null = null
   ) {
     super()
+    this.fetchPast = fetchPast
+    this.roomInfo = roomInfo
+    this.firstHeight = firstHeight
   }
 
   protected override computeMoment(_: Trace, time: number): Moment {

@@ -10,6 +10,8 @@ import { secureRandomInt, FaultSearch } from './faultSearch.ts'
 import type { RandomInt, SearchResult } from './faultSearch.ts'
 
 export class BackgroundSearch {
+  readonly openSim: () => Connection<SimApi>
+  readonly randomInt: RandomInt
   /** The number of runs tried since the search started. */
   tried = $state(0)
   isRunning = $state(false)
@@ -17,10 +19,10 @@ export class BackgroundSearch {
   failure = $state<string | null>(null)
   #search: FaultSearch | null = null
 
-  constructor(
-    readonly openSim: () => Connection<SimApi>,
-    readonly randomInt: RandomInt = secureRandomInt
-  ) {}
+  constructor(openSim: () => Connection<SimApi>, randomInt: RandomInt = secureRandomInt) {
+    this.openSim = openSim
+    this.randomInt = randomInt
+  }
 
   async start(script: LabScript, byzantineCount: number): Promise<void> {
     const connection = this.openSim()

@@ -74,15 +74,19 @@ function failureIn({ broken, timelines }: Trace): Omit<SearchResult, 'script'> |
 }
 
 export class FaultSearch {
+  readonly api: SimApi
+  readonly script: LabScript
+  readonly byzantineCount: number
+  readonly randomInt: RandomInt
   /** Set this to false to stop the search after the current run. */
   isRunning = true
 
-  constructor(
-    readonly api: SimApi,
-    readonly script: LabScript,
-    readonly byzantineCount: number,
-    readonly randomInt: RandomInt
-  ) {}
+  constructor(api: SimApi, script: LabScript, byzantineCount: number, randomInt: RandomInt) {
+    this.api = api
+    this.script = script
+    this.byzantineCount = byzantineCount
+    this.randomInt = randomInt
+  }
 
   async #failureOf(script: LabScript): Promise<Omit<SearchResult, 'script'> | null> {
     const trace = await simulateUntil(this.api, script, RUN_LENGTH_MS)

@@ -41,6 +41,9 @@ function gainBetween(before: FinalBalance, after: OwnFunds, own: readonly OwnTra
 }
 
 export class Inbox {
+  readonly account: string
+  private readonly node: InboxNode
+  private readonly storage: Storage | null
   /** Newest first. */
   receipts: Receipt[]
   /** The newest block that may hold a payment which is not listed, or null if the inbox knows of no such block. */
@@ -49,11 +52,10 @@ export class Inbox {
   #failures = 0
 
   /** @param account the room's id and the public key */
-  constructor(
-    readonly account: string,
-    private readonly node: InboxNode,
-    private readonly storage: Storage | null
-  ) {
+  constructor(account: string, node: InboxNode, storage: Storage | null) {
+    this.account = account
+    this.node = node
+    this.storage = storage
     const stored = loadInbox(storage, account)
     this.receipts = stored?.receipts ?? []
     this.unreadUpTo = stored?.unreadUpTo ?? null

@@ -39,6 +39,7 @@ interface EntryState {
 }
 
 export class Router {
+  readonly work: CurrentWork
   route = $state.raw<Route>(parseRoute(globalThis.location.hash))
   origin = $state.raw<Origin | null>(null)
   readonly #returnListeners = new Set<() => void>()
@@ -47,7 +48,9 @@ export class Router {
   /** The address of the current visit. `location.hash` changes before the router is told. */
   #hash = globalThis.location.hash
 
-  constructor(readonly work = new CurrentWork(loadWork('addresses'), fields => saveWork('addresses', fields))) {}
+  constructor(work = new CurrentWork(loadWork('addresses'), fields => saveWork('addresses', fields))) {
+    this.work = work
+  }
 
   /** The screen state of the current history entry. */
   get screenState(): Record<string, unknown> {

@@ -14,10 +14,12 @@ const STORAGE_KEY = 'quorumble.awaitedTransactions'
 const MAX_STORED_IDS = 512
 
 export class AwaitedTransactions {
+  readonly storage: Storage | null
   /** This tab's copy, which is all there is if the browser denies storage. */
   readonly #ids: Set<Hex>
 
-  constructor(readonly storage: Storage | null) {
+  constructor(storage: Storage | null) {
+    this.storage = storage
     this.#ids = new Set(this.#load())
   }
 

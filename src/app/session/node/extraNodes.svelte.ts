@@ -17,6 +17,8 @@ import { NodeState } from '../nodeState.svelte.ts'
 export const MAX_EXTRA_NODES = 7
 
 export class ExtraNode {
+  readonly id: number
+  readonly connection: Connection<NodeApi>
   phase = $state<'starting' | 'live' | 'failed'>('starting')
   failure = $state('')
   /** The name of the program that the node runs, or '' for the default. */
@@ -27,10 +29,10 @@ export class ExtraNode {
   isBot = false
   readonly view = new NodeState()
 
-  constructor(
-    readonly id: number,
-    readonly connection: Connection<NodeApi>
-  ) {}
+  constructor(id: number, connection: Connection<NodeApi>) {
+    this.id = id
+    this.connection = connection
+  }
 }
 
 export class ExtraNodes {

@@ -28,10 +28,13 @@ function parseBot(place: string, stored: unknown): StoredBot {
 }
 
 export class StoredBots {
-  constructor(
-    private readonly storage: Storage | null,
-    readonly networkId: Hex
-  ) {}
+  private readonly storage: Storage | null
+  readonly networkId: Hex
+
+  constructor(storage: Storage | null, networkId: Hex) {
+    this.storage = storage
+    this.networkId = networkId
+  }
 
   get list(): StoredBot[] {
     return this.#loadAll().filter(({ place }) => this.#isInRoom(place))

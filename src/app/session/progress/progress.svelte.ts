@@ -5,6 +5,7 @@
 import { browserStorage, loadFields, saveFields } from '../browserStorage.ts'
 
 export class Progress {
+  readonly key: string
   #scores = $state.raw<ReadonlyMap<string, number>>(new Map())
   readonly #storage = browserStorage()
 
@@ -12,10 +13,8 @@ export class Progress {
    * @param key the storage key
    * @param names all valid names; any other stored entry is ignored
    */
-  constructor(
-    readonly key: string,
-    names: readonly string[]
-  ) {
+  constructor(key: string, names: readonly string[]) {
+    this.key = key
     const stored = loadFields(this.#storage, key)
     this.#scores = new Map(
       names.flatMap(name => (Number.isInteger(stored[name]) ? [[name, stored[name] as number]] : []))

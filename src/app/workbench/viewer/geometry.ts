@@ -21,6 +21,8 @@ const STEP_HIT_PX = 8
 const MESSAGE_HIT_PX = 10
 
 export class Geometry {
+  readonly run: RunModel
+  readonly view: { left: number; span: number; width: number }
   /** The row and the ends of each fault's bar. */
   readonly faults: { row: number; from: number; to: number }[]
   readonly laneHeight: number
@@ -30,10 +32,9 @@ export class Geometry {
   readonly unit: number
 
   /** @param view the visible part of the axis, and its width in px */
-  constructor(
-    readonly run: RunModel,
-    readonly view: { left: number; span: number; width: number }
-  ) {
+  constructor(run: RunModel, view: { left: number; span: number; width: number }) {
+    this.run = run
+    this.view = view
     const { axis, lanes, trace } = run
     this.unit = view.width / view.span
     // Rows do not depend on the zoom, so that the lanes stay where they are.

@@ -39,6 +39,7 @@ function decisionsOf({ steps, settings, violation }: RunTrace): Decision[] {
 }
 
 export class RunModel {
+  readonly trace: RunTrace
   /** The instances from top to bottom. A twin follows its node. */
   readonly lanes: number[]
   /** The same without a store's clients. */
@@ -56,7 +57,8 @@ export class RunModel {
   readonly hasCauses: boolean
   readonly axis: StepAxis
 
-  constructor(readonly trace: RunTrace) {
+  constructor(trace: RunTrace) {
+    this.trace = trace
     const { instances, steps, messages, violation, error } = trace
     this.lanes = [...instances.keys()].sort((a, b) => instances[a]!.id - instances[b]!.id)
     this.nodeLanes = this.lanes.filter(instance => !instances[instance]!.isClient)

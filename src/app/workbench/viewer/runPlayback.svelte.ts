@@ -16,6 +16,7 @@ const STEP_MS = 450
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value))
 
 export class RunPlayback extends Playhead {
+  readonly run: RunModel
   stepBy = $state<StepSize>('event')
   chosen = $state.raw<{ message?: number; fault?: number }>({})
   /** The field whose values label the lanes. */
@@ -26,8 +27,9 @@ export class RunPlayback extends Playhead {
   #span = $state<number | null>(null)
   #waitedMs = 0
 
-  constructor(readonly run: RunModel) {
+  constructor(run: RunModel) {
     super()
+    this.run = run
     const { positions } = run.axis
     this.at = run.openingStep
     this.stepBy = run.hasCauses ? 'cause' : 'event'

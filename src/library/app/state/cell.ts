@@ -52,6 +52,7 @@ const cellsByHandle = new WeakMap<object, Cell>()
 export const cellOf = (value: unknown): Cell | undefined => (isObject(value) ? cellsByHandle.get(value) : undefined)
 
 export abstract class Cell {
+  readonly tracker: Tracker
   /** The frozen copy that readers have, or null if there is none yet. */
   snapshot: object | null = null
   /** The positions at which it, or anything in it, has changed since that snapshot. Null if there are none. */
@@ -63,7 +64,9 @@ export abstract class Cell {
   /** Whether it has ever held a typed array, which `apply` can change without the cell's knowledge. */
   holdsTypedArrays = false
 
-  constructor(readonly tracker: Tracker) {}
+  constructor(tracker: Tracker) {
+    this.tracker = tracker
+  }
 
   abstract readonly handle: object
 

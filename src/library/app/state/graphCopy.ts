@@ -37,11 +37,14 @@ interface Unfilled {
 }
 
 export class GraphCopy {
+  private readonly rules: CopyRules
   /** What stands for each object that has been copied. */
   readonly copies = new Map<object, object>()
   readonly #unfilled: Unfilled[] = []
 
-  constructor(private readonly rules: CopyRules) {}
+  constructor(rules: CopyRules) {
+    this.rules = rules
+  }
 
   /** @throws UnsupportedValueError, after which this object must not be used again */
   copy<Value>(value: Value): Value {

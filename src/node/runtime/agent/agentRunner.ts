@@ -92,6 +92,7 @@ interface RunningScript {
 }
 
 export class AgentRunner {
+  readonly host: AgentHost
   #program: AgentRunView['program'] = 'default'
   #fromHeight = 0
   #running: RunningScript | null = null
@@ -103,7 +104,8 @@ export class AgentRunner {
   readonly #allySearch: LiveAllySearch
   readonly #declarer: PersonalityDeclarer | null
 
-  constructor(readonly host: AgentHost) {
+  constructor(host: AgentHost) {
+    this.host = host
     this.#spent = host.spending?.read() ?? 0
     this.#allySearch = new LiveAllySearch(host)
     this.#declarer = host.declaresPersonality ? new PersonalityDeclarer(host) : null

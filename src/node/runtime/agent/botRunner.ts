@@ -20,6 +20,7 @@ import type { AgentHost } from './agentRunner.ts'
 const QUIET_PERSONALITY = { ...personalityOf('neutral'), type: 'neutral' } as const
 
 export class BotRunner {
+  readonly host: Pick<AgentHost, 'core' | 'links' | 'input' | 'submit' | 'log'>
   /**
    * False makes a bot an ordinary node, as in a class. True makes any node sociable, with its own
    * personality and a bot's habits. With null, the node's name decides.
@@ -29,7 +30,9 @@ export class BotRunner {
   /** Null while the node plays no character. */
   #situation: BotSituation | null = null
 
-  constructor(readonly host: Pick<AgentHost, 'core' | 'links' | 'input' | 'submit' | 'log'>) {}
+  constructor(host: Pick<AgentHost, 'core' | 'links' | 'input' | 'submit' | 'log'>) {
+    this.host = host
+  }
 
   /** Call this after each input. It acts once per height, after the node has caught up. */
   follow(): void {

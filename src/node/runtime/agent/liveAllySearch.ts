@@ -42,13 +42,16 @@ interface OwnAlliances {
 }
 
 export class LiveAllySearch implements AllySearch {
+  readonly host: SearchHost
   /** The agents that have left an offer unanswered. They are not asked again. */
   readonly #silent = new GenerationMap<string, true>(MAX_REMEMBERED_AGENTS)
   /** The height of the script's latest offer to each agent. */
   readonly #askedByScript = new GenerationMap<string, number>(MAX_REMEMBERED_AGENTS)
   #scriptOfferAt = -OFFER_PATIENCE_BLOCKS
 
-  constructor(readonly host: SearchHost) {}
+  constructor(host: SearchHost) {
+    this.host = host
+  }
 
   /**
    * Prefers the candidates that the configuration selects. An agent without an ally turns to the

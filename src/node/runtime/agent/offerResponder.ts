@@ -40,13 +40,15 @@ interface Answer {
 }
 
 export class OfferResponder {
+  readonly host: ResponderHost
+  readonly objectionTo: Objection
   #headHash = ''
   #isSending = false
 
-  constructor(
-    readonly host: ResponderHost,
-    readonly objectionTo: Objection
-  ) {}
+  constructor(host: ResponderHost, objectionTo: Objection) {
+    this.host = host
+    this.objectionTo = objectionTo
+  }
 
   /** Call this after each input. It looks for offers once per head block. */
   follow(): void {

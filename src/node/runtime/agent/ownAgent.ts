@@ -20,6 +20,7 @@ const STOPPED: ApiFailure = {
 }
 
 export class OwnAgent {
+  readonly host: AgentHost
   /** Created when the user first runs a program or a dry run. */
   #runner: AgentRunner | null = null
   #stopped = false
@@ -30,10 +31,8 @@ export class OwnAgent {
    * @param isUnattended whether to answer alliance offers, and to play the bot that the node is
    *   named after, while no program of the user's runs
    */
-  constructor(
-    readonly host: AgentHost,
-    isUnattended = false
-  ) {
+  constructor(host: AgentHost, isUnattended = false) {
+    this.host = host
     const bot = (this.#bot = isUnattended ? new BotRunner(host) : null)
     this.#responder = bot && new OfferResponder(host, record => bot.objectionTo(record))
   }

@@ -13,12 +13,15 @@ import { characterOf, traitsHashOf } from '../../queries/personality.ts'
 import type { NodeCore } from '../../full/nodeCore.ts'
 
 export class PersonalityDeclarer {
+  readonly host: { core: NodeCore; submit(intent: TransactionIntent): Promise<ApiResult<unknown>> }
   #chosen: Personality | null = null
   /** Whether the record may differ from the choice. Once they agree, the user may change the record by hand. */
   #isDue = false
   #height = -1
 
-  constructor(readonly host: { core: NodeCore; submit(intent: TransactionIntent): Promise<ApiResult<unknown>> }) {}
+  constructor(host: { core: NodeCore; submit(intent: TransactionIntent): Promise<ApiResult<unknown>> }) {
+    this.host = host
+  }
 
   /** @param personality null withdraws an earlier choice, if there was one */
   choose(personality: Personality | null): void {

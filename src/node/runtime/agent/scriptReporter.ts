@@ -5,10 +5,13 @@ import type { ScriptListener } from '#agent/script/message'
 const MAX_DISTINCT_ERRORS = 32
 
 export class ScriptReporter {
+  readonly listener: ScriptListener
   readonly #errorCounts = new Map<string, number>()
   #lastNote = ''
 
-  constructor(readonly listener: ScriptListener) {}
+  constructor(listener: ScriptListener) {
+    this.listener = listener
+  }
 
   output(height: number, lines: readonly string[]): void {
     for (const text of lines) this.listener({ kind: 'log', height, text, line: null })

@@ -37,6 +37,9 @@ import type { StoredBlockData, FoundBlock } from '../../queries/findBlock.ts'
 import { fetchOldBlock } from './fetchOldBlock.ts'
 
 export class BlockQueries {
+  readonly core: NodeCore
+  readonly store: NodeStore
+  readonly askPeers: <T>(question: PeerQuestion<T> | null) => Promise<T | null>
   /**
    * The last block whose body was fetched from a peer. The UI queries the displayed block again at
    * every new head, and this cache avoids asking peers each time.
@@ -48,11 +51,11 @@ export class BlockQueries {
   #lastFetchedOld: { height: number; found: FoundBlock } | null = null
 
   /** @param askPeers asks peers in turn and returns the first useful answer, or null */
-  constructor(
-    readonly core: NodeCore,
-    readonly store: NodeStore,
-    readonly askPeers: <T>(question: PeerQuestion<T> | null) => Promise<T | null>
-  ) {}
+  constructor(core: NodeCore, store: NodeStore, askPeers: <T>(question: PeerQuestion<T> | null) => Promise<T | null>) {
+    this.core = core
+    this.store = store
+    this.askPeers = askPeers
+  }
 
   async block(heightOrHash: number | string): Promise<ApiResult<BlockDetail>> {
     const found = await this.#find(heightOrHash)

@@ -36,9 +36,12 @@ const NO_PEERS: ProofPeers = { peers: () => [], ask: async () => fail('timeout')
 
 /** A block store that counts its range reads. */
 class CountingStore {
+  readonly blocks: readonly StoredBlock[]
   reads = 0
 
-  constructor(readonly blocks: readonly StoredBlock[]) {}
+  constructor(blocks: readonly StoredBlock[]) {
+    this.blocks = blocks
+  }
 
   async range(from: number, count: number): Promise<StoredBlock[]> {
     this.reads++

@@ -57,6 +57,8 @@ interface Observed {
 const isProblem = (state: State): boolean => state !== 'connecting' && state !== 'connected'
 
 export class ConnectionMonitor {
+  readonly node: Observed
+  readonly probe: ServerProbe | undefined
   #state: State = 'connecting'
   /** Counts the changes between contact and none, so that a probe from before the latest one is discarded. */
   #period = 0
@@ -70,10 +72,10 @@ export class ConnectionMonitor {
   #excusedFailures = 0
 
   /** @param probe omitted for a node that has no server to ask */
-  constructor(
-    readonly node: Observed,
-    readonly probe: ServerProbe | undefined
-  ) {}
+  constructor(node: Observed, probe: ServerProbe | undefined) {
+    this.node = node
+    this.probe = probe
+  }
 
   /** Whether a full node of this room is connected and answers. */
   get isConnected(): boolean {

@@ -31,17 +31,19 @@ function readTransaction(networkId: Uint8Array, bytes: Uint8Array): LazyMessage<
 }
 
 export class InboundVerifier {
+  readonly context: IngressContext
+  readonly verifier: AsyncVerifier
+  readonly clock: Clock
   readonly verdicts: NodeInfoView['verdicts'] = { accept: 0, ignore: 0, reject: 0, reasons: {} }
   /** The total size of the peers' messages since start-up. */
   bytesReceived = 0
   readonly #ingress: Ingress
   readonly #transactions: TransactionQueue
 
-  constructor(
-    readonly context: IngressContext,
-    readonly verifier: AsyncVerifier,
-    readonly clock: Clock
-  ) {
+  constructor(context: IngressContext, verifier: AsyncVerifier, clock: Clock) {
+    this.context = context
+    this.verifier = verifier
+    this.clock = clock
     this.#ingress = new Ingress(context)
     this.#transactions = new TransactionQueue(verifier, clock)
   }

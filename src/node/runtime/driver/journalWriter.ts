@@ -10,6 +10,9 @@ const FIRST_RETRY_MS = 100
 const MAX_RETRY_MS = 5000
 
 export class JournalWriter {
+  readonly store: Pick<NodeStore, 'keepJournal'>
+  readonly clock: Clock
+  readonly warn: (text: string) => void
   /** The newest text. Texts are numbered from 1. */
   #newest = { number: 0, text: '' }
   #storedNumber = 0
@@ -21,11 +24,11 @@ export class JournalWriter {
   /** For each submission that waits, the number of the text that it needs. */
   readonly #waiting = new Map<() => void, number>()
 
-  constructor(
-    readonly store: Pick<NodeStore, 'keepJournal'>,
-    readonly clock: Clock,
-    readonly warn: (text: string) => void
-  ) {}
+  constructor(store: Pick<NodeStore, 'keepJournal'>, clock: Clock, warn: (text: string) => void) {
+    this.store = store
+    this.clock = clock
+    this.warn = warn
+  }
 
   write(text: string): void {
     this.#newest = { number: this.#newest.number + 1, text }

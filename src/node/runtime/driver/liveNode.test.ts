@@ -31,11 +31,13 @@ const publicKeyAt = (index: number): Uint8Array => createSigner(secretOf(index),
 
 /** A room of real nodes with an in-memory network, stores and clock. */
 class LiveRoom {
+  readonly founders: number
   readonly clock = new TestClock(() => new Promise(resolve => setImmediate(resolve)))
   readonly hub = new Hub(this.clock)
   readonly genesis: Uint8Array
 
-  constructor(readonly founders: number) {
+  constructor(founders: number) {
+    this.founders = founders
     const members = Array.from({ length: founders }, (_, i) => ({ publicKey: publicKeyAt(i), name: `Agent ${i}` }))
     this.genesis = encode(
       Genesis,

@@ -111,6 +111,8 @@ const haveSamePeers = (a: readonly PeerLink[], b: readonly PeerLink[]): boolean 
 const withNoise = (intent: Intent): Intent => (intent.kind === 'compose' ? { ...intent, noise: freshNoise() } : intent)
 
 export abstract class LiveNode<OwnInput, OwnEffect> {
+  protected readonly options: LiveOptions
+  protected readonly kind: NodeKind<OwnInput, OwnEffect>
   readonly networkId: string
   readonly genesisBytes: Uint8Array
   readonly log: LogBuffer
@@ -135,10 +137,9 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   #coreLinks: { links: readonly PeerLink[]; hasRemoteFollowers: boolean } | null = null
   #halting: Promise<void> | null = null
 
-  protected constructor(
-    protected readonly options: LiveOptions,
-    protected readonly kind: NodeKind<OwnInput, OwnEffect>
-  ) {
+  protected constructor(options: LiveOptions, kind: NodeKind<OwnInput, OwnEffect>) {
+    this.options = options
+    this.kind = kind
     const { clock, genesis, network, store, verifier } = options
     this.log = kind.log
     this.networkId = toHex(kind.context.networkId)

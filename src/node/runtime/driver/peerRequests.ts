@@ -28,15 +28,17 @@ const MAX_PENDING_REQUESTS = 512
 type Answer = Extract<Input, { type: 'reply' }>['result']
 
 export class PeerRequests {
+  readonly network: Pick<Network, 'request'>
+  readonly inbound: InboundVerifier
   readonly #calls = new PendingCalls(MAX_PENDING_REQUESTS)
   #timeoutMs = MIN_TIMEOUT_MS
   /** The total size of the replies received since the node started. */
   bytesRead = 0
 
-  constructor(
-    readonly network: Pick<Network, 'request'>,
-    readonly inbound: InboundVerifier
-  ) {}
+  constructor(network: Pick<Network, 'request'>, inbound: InboundVerifier) {
+    this.network = network
+    this.inbound = inbound
+  }
 
   /**
    * Sends a request to one peer.

@@ -9,12 +9,15 @@ const STOPPED = fail('stopped', 'this node has stopped')
 const BUSY = fail('busy', 'too many calls are pending')
 
 export class PendingCalls {
+  readonly limit: number
   readonly #open = new Map<number, (answer: unknown) => void>()
   #next = 1
   #ended = false
 
   /** @param limit the maximum number of pending calls; further calls fail with `busy` */
-  constructor(readonly limit: number) {}
+  constructor(limit: number) {
+    this.limit = limit
+  }
 
   /**
    * Opens a call, which resolves when `answer` is called with its id.

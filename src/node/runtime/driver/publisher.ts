@@ -85,6 +85,12 @@ export interface PublisherSource<U> {
 }
 
 export class Publisher<U extends Update> {
+  readonly source: PublisherSource<U>
+  readonly clock: Clock
+  /** The minimum time between two updates. */
+  readonly paceMs: number
+  /** The maximum time to wait for a burst of changes to end. */
+  readonly maxBurstMs: number
   readonly #subscribers = new Map<number, Subscriber<U>>()
   #nextId = 1
   #version = 0
@@ -101,14 +107,12 @@ export class Publisher<U extends Update> {
   /** The last list of agents, and how often it has changed. */
   #agents: { rows: readonly AgentView[]; changes: number } = { rows: [], changes: 0 }
 
-  constructor(
-    readonly source: PublisherSource<U>,
-    readonly clock: Clock,
-    /** The minimum time between two updates. */
-    readonly paceMs = COALESCE_MS,
-    /** The maximum time to wait for a burst of changes to end. */
-    readonly maxBurstMs = 0
-  ) {}
+  constructor(source: PublisherSource<U>, clock: Clock, paceMs = COALESCE_MS, maxBurstMs = 0) {
+    this.source = source
+    this.clock = clock
+    this.paceMs = paceMs
+    this.maxBurstMs = maxBurstMs
+  }
 
   subscribe(listener: Subscriber<U>['listener']): number {
     const id = this.#nextId++

@@ -17,6 +17,10 @@ const GAP_BUCKET_MS = 10_000
 const GAP_BUCKETS = 6
 
 export class Ticker {
+  readonly clock: Clock
+  readonly intervalMs: number
+  readonly beat: () => void
+  readonly wake: () => void
   /** The time of the last periodic run (beat), in milliseconds since the Unix epoch. */
   lastBeatAt: number
   #cancelWake: (() => void) | null = null
@@ -30,12 +34,11 @@ export class Ticker {
    * @param beat runs the node's periodic work
    * @param wake delivers a tick to the core
    */
-  constructor(
-    readonly clock: Clock,
-    readonly intervalMs: number,
-    readonly beat: () => void,
-    readonly wake: () => void
-  ) {
+  constructor(clock: Clock, intervalMs: number, beat: () => void, wake: () => void) {
+    this.clock = clock
+    this.intervalMs = intervalMs
+    this.beat = beat
+    this.wake = wake
     this.lastBeatAt = this.#gapAt = clock.now()
   }
 

@@ -2,10 +2,13 @@
 import type { Clock } from '../../clock.ts'
 
 export class Timers implements Clock {
+  readonly clock: Clock
   readonly #cancels = new Set<() => void>()
   #ended = false
 
-  constructor(readonly clock: Clock) {}
+  constructor(clock: Clock) {
+    this.clock = clock
+  }
 
   now(): number {
     return this.clock.now()

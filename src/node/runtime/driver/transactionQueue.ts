@@ -30,6 +30,8 @@ interface Waiting {
 }
 
 export class TransactionQueue {
+  readonly verifier: AsyncVerifier
+  readonly clock: Clock
   /** Oldest first, including the batch that is being verified. */
   readonly #waiting: Waiting[] = []
   /** Recent arrivals, as a leaky bucket. It holds twice the allowance, so a load does not flicker. */
@@ -37,10 +39,10 @@ export class TransactionQueue {
   #loadAt = 0
   #hasEnded = false
 
-  constructor(
-    readonly verifier: AsyncVerifier,
-    readonly clock: Clock
-  ) {}
+  constructor(verifier: AsyncVerifier, clock: Clock) {
+    this.verifier = verifier
+    this.clock = clock
+  }
 
   /**
    * Verifies the signatures of one transaction. Queued calls resolve in order.

@@ -8,6 +8,7 @@ const MAX_UNREAD_HEADS = 4096
 const STOPPED = { ok: false, code: 'stopped', message: 'The node has stopped.' } as const
 
 export class FinalHeadLog {
+  readonly recent: () => readonly FinalHead[]
   /** Null until the first read, so that a node without readers holds nothing. */
   #heads: FinalHead[] | null = null
   #discardedUpTo = 0
@@ -15,7 +16,9 @@ export class FinalHeadLog {
   #hasEnded = false
 
   /** @param recent returns the latest verified blocks in ascending order, or none while the node is catching up */
-  constructor(readonly recent: () => readonly FinalHead[]) {}
+  constructor(recent: () => readonly FinalHead[]) {
+    this.recent = recent
+  }
 
   /** Call it whenever `recent` may have changed. */
   update(): void {

@@ -16,16 +16,18 @@ const WRITE_INTERVAL_MS = 10_000
 const STEP_INTERVAL_BLOCKS = 64
 
 export class HeaderWriter {
+  readonly write: (headers: StoredStateHeader[]) => void
+  readonly clock: Pick<Clock, 'now'>
   #unsaved: readonly StateHeader[] = []
   /** The heights of the intermediate headers in the last write. */
   #saved: ReadonlySet<number> = new Set()
   #writeAt = 0
   #stepsFromHeight = 0
 
-  constructor(
-    readonly write: (headers: StoredStateHeader[]) => void,
-    readonly clock: Pick<Clock, 'now'>
-  ) {}
+  constructor(write: (headers: StoredStateHeader[]) => void, clock: Pick<Clock, 'now'>) {
+    this.write = write
+    this.clock = clock
+  }
 
   keep(steps: readonly StateHeader[]): void {
     this.#unsaved = steps

@@ -16,10 +16,13 @@ const subjectOfKey = (publicKey: Uint8Array): string => `agent/${cachedHex(publi
 const subjectAt = (position: number): string => `state/agents/records/${position}`
 
 export class ProvedAgents {
+  readonly source: ProvedSource
   /** By subject. */
   readonly #records = new GenerationMap<string, AgentRecord>(MAX_RECORDS)
 
-  constructor(readonly source: ProvedSource) {}
+  constructor(source: ProvedSource) {
+    this.source = source
+  }
 
   nameOf(publicKey: Uint8Array): string {
     const record = this.#records.get(subjectOfKey(publicKey))

@@ -5,12 +5,15 @@ import type { AllianceRecord } from '#core/schema'
 import type { ProvedSource } from './provedSource.ts'
 
 export class ProvedAlliances {
+  readonly source: ProvedSource
   /** As each was when it was proved. Later signatures and breaks are in the recent blocks. */
   records: readonly AllianceRecord[] = []
   /** The height of the last request. One that has failed is repeated after the next block. */
   #askedAt = -1
 
-  constructor(readonly source: ProvedSource) {}
+  constructor(source: ProvedSource) {
+    this.source = source
+  }
 
   /** Resolves with whether `records` has changed. */
   async refresh(): Promise<boolean> {

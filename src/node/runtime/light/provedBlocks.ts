@@ -38,13 +38,15 @@ const notKept = (height: number): ApiFailure => ({
 })
 
 export class ProvedBlocks {
+  readonly source: ProvedSource
+  readonly agents: ProvedAgents
   readonly #details = new SharedAnswers<BlockDetail>(CACHED_BLOCKS)
   readonly #heights = new GenerationMap<string, number>(KNOWN_HASHES)
 
-  constructor(
-    readonly source: ProvedSource,
-    readonly agents: ProvedAgents
-  ) {}
+  constructor(source: ProvedSource, agents: ProvedAgents) {
+    this.source = source
+    this.agents = agents
+  }
 
   async block(heightOrHash: number | string): Promise<ApiResult<BlockDetail>> {
     const found = this.#heightOf(heightOrHash)

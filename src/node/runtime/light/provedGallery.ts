@@ -45,6 +45,9 @@ interface ProvedMeme {
 }
 
 export class ProvedGallery {
+  readonly source: ProvedSource
+  readonly agents: ProvedAgents
+  readonly social: LightSocial
   readonly #pages = new SharedAnswers<MemePage>(CACHE_SIZE)
   readonly #memes = new SharedAnswers<MemeView>(CACHE_SIZE)
   /** By id. Only `next` changes in a record. */
@@ -52,11 +55,11 @@ export class ProvedGallery {
   /** By number. */
   readonly #contents = new GenerationMap<number, PublishedMeme>(CACHE_SIZE)
 
-  constructor(
-    readonly source: ProvedSource,
-    readonly agents: ProvedAgents,
-    readonly social: LightSocial
-  ) {}
+  constructor(source: ProvedSource, agents: ProvedAgents, social: LightSocial) {
+    this.source = source
+    this.agents = agents
+    this.social = social
+  }
 
   /** It asks no peer, so that a draft stays private and can be published without a connection. */
   inspect(draft: MemeDraft): ApiResult<MemeInspection> {

@@ -11,14 +11,16 @@ import type { KeyAt } from '../lookups/socialState.ts'
 type LookUp = (subject: string) => Promise<Result<LookupResult>>
 
 export class ProvedSocialState {
+  readonly lookUp: LookUp
+  readonly lookUpCurrent: LookUp
   /** The keys by position in the registry, which never changes. It holds at most one entry per agent. */
   readonly #keys = new Map<number, Uint8Array>()
 
   /** @param lookUpCurrent for the values that change, so that they include every transaction known to be final */
-  constructor(
-    readonly lookUp: LookUp,
-    readonly lookUpCurrent: LookUp
-  ) {}
+  constructor(lookUp: LookUp, lookUpCurrent: LookUp) {
+    this.lookUp = lookUp
+    this.lookUpCurrent = lookUpCurrent
+  }
 
   async trust(publicKey: string): Promise<Result<AgentTrust>> {
     const agent = await this.lookUp(`agent/${publicKey}`)

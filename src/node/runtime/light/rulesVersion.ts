@@ -7,14 +7,16 @@ import type { LookupResult } from '../../light/messages.ts'
 const REFRESH_BLOCKS = 8
 
 export class ProvedRulesVersion {
+  value: number
+  readonly lookUp: (subject: string) => Promise<Result<LookupResult>>
   #askedAt = -REFRESH_BLOCKS
   #isAsking = false
 
   /** @param value the version in the genesis, which holds until a later one is proved */
-  constructor(
-    public value: number,
-    readonly lookUp: (subject: string) => Promise<Result<LookupResult>>
-  ) {}
+  constructor(value: number, lookUp: (subject: string) => Promise<Result<LookupResult>>) {
+    this.value = value
+    this.lookUp = lookUp
+  }
 
   /** Asks peers for a proof if one is due. A room that cannot upgrade costs no traffic. */
   async refresh(height: number): Promise<void> {

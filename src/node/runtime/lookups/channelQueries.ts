@@ -22,14 +22,14 @@ import type { PeerRequests } from '../driver/peerRequests.ts'
 import { finalBlockAt } from '../network/serveRange.ts'
 
 export class ChannelQueries {
+  private readonly core: NodeCore
+  private readonly host: { store: NodeStore; network: Network; role: string }
   readonly #service: ChannelService
   readonly #reader: ChannelReader
 
-  constructor(
-    private readonly core: NodeCore,
-    private readonly host: { store: NodeStore; network: Network; role: string },
-    requests: PeerRequests
-  ) {
+  constructor(core: NodeCore, host: { store: NodeStore; network: Network; role: string }, requests: PeerRequests) {
+    this.core = core
+    this.host = host
     this.#service = new ChannelService(
       core.tree,
       // The service treats a store that fails like one that has been pruned.

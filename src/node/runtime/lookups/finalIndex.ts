@@ -13,15 +13,14 @@ interface IndexedBlock {
 }
 
 export class FinalIndex {
+  readonly limits: number
   readonly #byId = new Map<string, IndexedBlock>()
   /** Oldest first. */
   readonly #blocks: IndexedBlock[] = []
 
   /** Starts with the final blocks that the tree holds. */
-  constructor(
-    tree: Pick<BlockTree, 'final' | 'get'>,
-    readonly limits = LIMITS
-  ) {
+  constructor(tree: Pick<BlockTree, 'final' | 'get'>, limits = LIMITS) {
+    this.limits = limits
     const held: BlockEntry[] = []
     for (let at = tree.get(tree.final.hash); at !== undefined; at = tree.get(at.parent)) held.push(at)
     for (const block of held.reverse()) this.append(block)

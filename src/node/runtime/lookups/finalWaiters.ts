@@ -7,10 +7,13 @@ export interface Abortable {
 
 /** Lets callers wait for the final height to pass a given height. */
 export class FinalWaiters {
+  private height: number
   readonly #waiting = new Set<{ above: number; settle: (isFinal: boolean) => void }>()
   #hasEnded = false
 
-  constructor(private height: number) {}
+  constructor(height: number) {
+    this.height = height
+  }
 
   /** Resolves with true once a block above the height is final, or false on `end` or an abort. */
   wait(above: number, signal?: Abortable): Promise<boolean> {

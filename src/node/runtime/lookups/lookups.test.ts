@@ -36,13 +36,16 @@ function valueOf<T>(result: ApiResult<T>): T {
 
 /** The founders are the validators. Alice and Bob run no node, and sign their transactions outside. */
 class Room {
+  readonly founders: number[]
   readonly clock = new TestClock(() => new Promise(resolve => setImmediate(resolve)))
   readonly hub = new Hub(this.clock)
   readonly databases = new Map<number, MemoryDatabase>()
   /** The node that receives transactions and answers look-ups. */
   node!: NodeRuntime
 
-  constructor(readonly founders: number[]) {}
+  constructor(founders: number[]) {
+    this.founders = founders
+  }
 
   async open(index = FOUNDER, role = 'archive'): Promise<NodeRuntime> {
     const founders = this.founders.map(each => ({ publicKey: signerOf(each).publicKey, name: `Founder ${each}` }))

@@ -26,10 +26,13 @@ const historyUnavailable = (height: number): ApiFailure => ({
  * signed payment twice. The finder lists it only in the place where it first saw it.
  */
 export class PaymentFinder {
+  private readonly networkId: Uint8Array
   /** The place of each listed payment, by its sender and nonce. */
   readonly #places = new GenerationMap<string, string>(MAX_REMEMBERED_PAYMENTS)
 
-  constructor(private readonly networkId: Uint8Array) {}
+  constructor(networkId: Uint8Array) {
+    this.networkId = networkId
+  }
 
   /** @param blocks consecutive final blocks from `fromHeight` on, or none if they are unavailable */
   page(to: string, fromHeight: number, blocks: readonly Block[]): ApiResult<PaymentPage> {

@@ -13,10 +13,13 @@ const MAX_RIVALS = 16
 type IndexedStore = Pick<NodeStore, 'blocksOf' | 'range' | 'certificate' | 'indexTransactions'>
 
 export class StoredTransactions {
+  private readonly store: IndexedStore
   #isComplete = false
   #indexing: Promise<void> | null = null
 
-  constructor(private readonly store: IndexedStore) {}
+  constructor(store: IndexedStore) {
+    this.store = store
+  }
 
   /**
    * Indexes the blocks that an earlier release has stored, once. Concurrent callers share the work.

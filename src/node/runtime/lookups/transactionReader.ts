@@ -9,13 +9,15 @@ import { transactionView } from '../../views/blockDetail.ts'
 import { idOf } from '../../transactions/journal.ts'
 
 export class TransactionReader {
+  readonly core: NodeCore
+  readonly store: Pick<NodeStore, 'block'>
   /** The stored block that was read last, because clients tend to ask for a block's transactions in a row. */
   #lastRead: { hash: string; transactions: readonly Transaction[] } | null = null
 
-  constructor(
-    readonly core: NodeCore,
-    readonly store: Pick<NodeStore, 'block'>
-  ) {}
+  constructor(core: NodeCore, store: Pick<NodeStore, 'block'>) {
+    this.core = core
+    this.store = store
+  }
 
   /** Returns the status unchanged if the node no longer has the transaction. */
   async complete(status: TransactionStatus): Promise<TransactionStatus> {

@@ -28,6 +28,8 @@ export const BAD_TRANSACTION_ID = {
 export const isTransactionId = (text: unknown): boolean => typeof text === 'string' && /^[0-9a-f]{64}$/i.test(text)
 
 export class TransactionTracker {
+  readonly core: NodeCore
+  readonly stored: Pick<StoredTransactions, 'find' | 'reachesGenesis'>
   /** The transactions that have left the mempool since the last call of `follow`. */
   readonly #removed = new Map<string, Transaction>()
   /** The dropped transactions, oldest first. */
@@ -36,10 +38,9 @@ export class TransactionTracker {
   #index: FinalIndex | null = null
   #final: BlockEntry
 
-  constructor(
-    readonly core: NodeCore,
-    readonly stored: Pick<StoredTransactions, 'find' | 'reachesGenesis'>
-  ) {
+  constructor(core: NodeCore, stored: Pick<StoredTransactions, 'find' | 'reachesGenesis'>) {
+    this.core = core
+    this.stored = stored
     this.#final = core.tree.final
     core.mempool.onRemove = (id, transaction) => this.#removed.set(id, transaction)
   }

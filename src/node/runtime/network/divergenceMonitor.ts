@@ -52,6 +52,14 @@ type Finding = 'chain' | 'fork' | 'rules'
 type Ask = (to: PeerId, name: RequestName, bytes: Uint8Array) => Promise<{ ok: true; value: Message } | { ok: false }>
 
 export class DivergenceMonitor {
+  readonly core: NodeCore
+  readonly store: Pick<NodeStore, 'range' | 'certificate'>
+  readonly ask: Ask
+  /**
+   * Called once when this node's chain or rules are found to differ from the room's. It is also
+   * called with 'peer' when the first peer with a conflicting history appears.
+   */
+  readonly onFound: (found: Finding | 'peer') => void
   finding: Finding | null = null
   /** A block that this node has proved final as a light node, until its chain is known to contain it. */
   #expected: { height: number; hash: string; timestamp: number } | null = null
@@ -70,15 +78,16 @@ export class DivergenceMonitor {
   #isReported = false
 
   constructor(
-    readonly core: NodeCore,
-    readonly store: Pick<NodeStore, 'range' | 'certificate'>,
-    readonly ask: Ask,
-    /**
-     * Called once when this node's chain or rules are found to differ from the room's. It is also
-     * called with 'peer' when the first peer with a conflicting history appears.
-     */
-    readonly onFound: (found: Finding | 'peer') => void
-  ) {}
+    core: NodeCore,
+    store: Pick<NodeStore, 'range' | 'certificate'>,
+    ask: Ask,
+    onFound: (found: Finding | 'peer') => void
+  ) {
+    this.core = core
+    this.store = store
+    this.ask = ask
+    this.onFound = onFound
+  }
 
   get divergence(): Status['divergence'] {
     return this.finding === 'fork' ? 'chain' : this.finding

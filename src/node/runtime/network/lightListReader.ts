@@ -17,12 +17,14 @@ const MAX_ASKED_SERVERS = 4
 const NO_OTHERS: LightList = { keys: [], height: Infinity }
 
 export class LightListReader {
+  readonly peers: PeerBook
+  readonly requests: Pick<PeerRequests, 'ask'>
   #dueHeight = 0
 
-  constructor(
-    readonly peers: PeerBook,
-    readonly requests: Pick<PeerRequests, 'ask'>
-  ) {}
+  constructor(peers: PeerBook, requests: Pick<PeerRequests, 'ask'>) {
+    this.peers = peers
+    this.requests = requests
+  }
 
   /** Renews `peers.lightList` if that is due. Call it regularly while someone reads the node's views. */
   async follow(links: readonly Pick<PeerLink, 'peerId' | 'transport'>[], height: number): Promise<void> {

@@ -13,11 +13,14 @@ const MAX_CACHED_BYTES = 32 * MAX_BLOCK_BYTES
 const MAX_CACHED_RANGES = 128
 
 export class RangeCache {
+  readonly store: Pick<NodeStore, 'range' | 'certificate'>
   /** Least recently used first. `size` is 0 while the range is being read. */
   readonly #replies = new Map<string, { bytes: Promise<Uint8Array>; size: number }>()
   #size = 0
 
-  constructor(readonly store: Pick<NodeStore, 'range' | 'certificate'>) {}
+  constructor(store: Pick<NodeStore, 'range' | 'certificate'>) {
+    this.store = store
+  }
 
   /** Returns the encoded `rangeReply`. */
   reply(from: number, count: number): Promise<Uint8Array> {

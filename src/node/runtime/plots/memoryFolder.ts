@@ -20,11 +20,14 @@ class MemoryFile {
 }
 
 export class MemoryFolder implements PlotFolder {
+  limit: number
   readonly place = 'memory'
   readonly files = new Map<string, MemoryFile>()
 
   /** @param limit the maximum total size of all files, in bytes */
-  constructor(public limit = Infinity) {}
+  constructor(limit = Infinity) {
+    this.limit = limit
+  }
 
   async names(): Promise<string[]> {
     return [...this.files.keys()]

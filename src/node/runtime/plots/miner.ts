@@ -70,6 +70,11 @@ export const plotFailure = (error: unknown): ApiFailure => ({
 })
 
 export class Miner {
+  readonly host: MinerHost
+  readonly thread: PlotThread
+  readonly cores: number
+  /** The largest plot size that the storage supports, in bytes. */
+  readonly maxPlotBytes: number
   #lastChallengeKey = ''
   #lastFailure: string | null = null
   #plots: readonly PlotFileView[] = []
@@ -97,13 +102,11 @@ export class Miner {
   readonly #wins = new Map<string, number>()
   #countedTo: number | null = null
 
-  constructor(
-    readonly host: MinerHost,
-    readonly thread: PlotThread,
-    readonly cores: number,
-    /** The largest plot size that the storage supports, in bytes. */
-    readonly maxPlotBytes: number = PLOT_BYTES.max
-  ) {
+  constructor(host: MinerHost, thread: PlotThread, cores: number, maxPlotBytes: number = PLOT_BYTES.max) {
+    this.host = host
+    this.thread = thread
+    this.cores = cores
+    this.maxPlotBytes = maxPlotBytes
     // Leave half of the cores for the node and the user.
     this.#threads = Math.max(1, Math.floor(cores / 2))
   }

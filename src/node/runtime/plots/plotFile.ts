@@ -117,6 +117,10 @@ function parseHeader(bytes: Uint8Array): PlotPlan {
 }
 
 export class PlotFile {
+  readonly handle: PlotFileHandle
+  readonly plan: PlotPlan
+  /** The concatenated roots of the parts. A missing part's root is all zeros. */
+  readonly roots: Uint8Array
   readonly #pages: number
   readonly #partPages: number
   readonly #columnsAt: number
@@ -124,12 +128,10 @@ export class PlotFile {
   repairedParts = 0
   #top: MerkleTree | null = null
 
-  private constructor(
-    readonly handle: PlotFileHandle,
-    readonly plan: PlotPlan,
-    /** The concatenated roots of the parts. A missing part's root is all zeros. */
-    readonly roots: Uint8Array
-  ) {
+  private constructor(handle: PlotFileHandle, plan: PlotPlan, roots: Uint8Array) {
+    this.handle = handle
+    this.plan = plan
+    this.roots = roots
     this.#pages = plan.leaves / PAGE_LEAVES
     this.#partPages = Math.min(PART_PAGES, this.#pages)
     this.#columnsAt = Math.ceil((HEADER_BYTES + roots.length) / ALIGNED_BYTES) * ALIGNED_BYTES

@@ -169,6 +169,8 @@ const describeError = (error: unknown): string =>
   error instanceof PlotError ? error.message : `Disk access failed: ${String(error)}`
 
 export class PlotService implements PlotThread {
+  readonly platform: PlotPlatform
+  readonly parallelScanBytes: number
   #owner = new Uint8Array(0)
   readonly #plots = new Map<string, PlotEntry>()
   /** The names of the plot being generated and the plot being checked. */
@@ -181,10 +183,10 @@ export class PlotService implements PlotThread {
   #folder: PlotFolder | null = null
 
   /** @param parallelScanBytes overridden only by tests */
-  constructor(
-    readonly platform: PlotPlatform,
-    readonly parallelScanBytes = PARALLEL_SCAN_BYTES
-  ) {}
+  constructor(platform: PlotPlatform, parallelScanBytes = PARALLEL_SCAN_BYTES) {
+    this.platform = platform
+    this.parallelScanBytes = parallelScanBytes
+  }
 
   get folder(): PlotFolder {
     assert(this.#folder !== null, 'PlotService.open must be called first')

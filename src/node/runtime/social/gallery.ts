@@ -52,14 +52,17 @@ const UNKNOWN_MEME: ApiFailure = {
 export type FetchOldBlock = (height: number) => Promise<FoundBlock | null>
 
 export class Gallery {
+  readonly core: NodeCore
+  readonly store: Pick<NodeStore, 'range'>
+  readonly fetchOld: FetchOldBlock
   readonly #contents = new GenerationMap<string, PublishedMeme>(CONTENT_CACHE_SIZE)
   #retryAtHeight = 0
 
-  constructor(
-    readonly core: NodeCore,
-    readonly store: Pick<NodeStore, 'range'>,
-    readonly fetchOld: FetchOldBlock
-  ) {}
+  constructor(core: NodeCore, store: Pick<NodeStore, 'range'>, fetchOld: FetchOldBlock) {
+    this.core = core
+    this.store = store
+    this.fetchOld = fetchOld
+  }
 
   inspect(draft: MemeDraft): ApiResult<MemeInspection> {
     const payload = payloadOfDraft(draft)

@@ -8,15 +8,12 @@ import { SocialViewCache } from '../../social/socialView.ts'
 import type { StandingsLedger } from '../../social/standings/standingsLedger.ts'
 
 export class SocialQueries {
+  readonly core: NodeCore
   readonly gallery: Gallery
   readonly #viewCache: SocialViewCache
 
-  constructor(
-    readonly core: NodeCore,
-    store: Pick<NodeStore, 'range'>,
-    fetchOld: FetchOldBlock,
-    standings: StandingsLedger
-  ) {
+  constructor(core: NodeCore, store: Pick<NodeStore, 'range'>, fetchOld: FetchOldBlock, standings: StandingsLedger) {
+    this.core = core
     this.gallery = new Gallery(core, store, fetchOld)
     this.#viewCache = new SocialViewCache(core, standings)
   }

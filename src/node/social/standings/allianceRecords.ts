@@ -19,6 +19,9 @@ const MAX_ENDED = 2 * MAX_ALLIANCES_PER_AGENT
 type Account = Omit<AllianceRecordView, 'ifBroken'>
 
 export class AllianceRecords {
+  readonly self: Uint8Array
+  readonly since: number
+  readonly opinionsSince: number
   /** By alliance id in hex, oldest first. */
   readonly #accounts = new Map<string, Account>()
   #declined: StandingsView['declined'] = []
@@ -27,11 +30,11 @@ export class AllianceRecords {
    * @param since the first block that will be recorded
    * @param opinionsSince the first block whose opinions the node can have received
    */
-  constructor(
-    readonly self: Uint8Array,
-    readonly since: number,
-    readonly opinionsSince: number
-  ) {}
+  constructor(self: Uint8Array, since: number, opinionsSince: number) {
+    this.self = self
+    this.since = since
+    this.opinionsSince = opinionsSince
+  }
 
   noteBlock(block: ExecutedBlock, steps: readonly InfluenceStep[], { shared }: BlockEarnings): void {
     const { header, state } = block

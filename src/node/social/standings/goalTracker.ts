@@ -40,6 +40,7 @@ const WANTS: Partial<Record<ReasonName, CriticView['wants']>> = {
 }
 
 export class GoalTracker {
+  readonly self: Uint8Array
   readonly #reached = new Set<GoalName>()
   /** `trust` is the critic's trust in this agent when it became the critic. */
   #critic: { view: CriticView; trust: number } | null = null
@@ -47,7 +48,9 @@ export class GoalTracker {
   readonly #wins: DecisiveWin[] = []
   readonly #lentWins: LentWin[] = []
 
-  constructor(readonly self: Uint8Array) {}
+  constructor(self: Uint8Array) {
+    this.self = self
+  }
 
   /** @param influence the influence of each agent that is present, by public key in hex */
   noteBlock({ state, transactions }: ExecutedBlock, influence: ReadonlyMap<string, InfluenceParts>): void {

@@ -28,6 +28,7 @@ import type { LedgerEntry } from './standingsTable.ts'
 export const STANDINGS_BLOCKS = 150
 
 export class StandingsLedger {
+  readonly core: NodeCore
   /** Consecutive final blocks. The first only gives the influence at the start of the period. */
   #entries: LedgerEntry[] = []
   #last: BlockEntry | null = null
@@ -35,7 +36,8 @@ export class StandingsLedger {
   readonly #goals: GoalTracker
   #view: StandingsView | null = null
 
-  constructor(readonly core: NodeCore) {
+  constructor(core: NodeCore) {
+    this.core = core
     this.#alliances = new AllianceRecords(core.publicKey, 0, 0)
     this.#goals = new GoalTracker(core.publicKey)
   }

@@ -98,13 +98,14 @@ export interface ExternalFiles {
 }
 
 export class BackendStore implements NodeStore {
+  private readonly backend: StorageBackend
+  private readonly external: ExternalFiles
   readonly #keyAccess = new KeyAccess()
   readonly #watermarkGuard: WatermarkGuard
 
-  constructor(
-    private readonly backend: StorageBackend,
-    private readonly external: ExternalFiles
-  ) {
+  constructor(backend: StorageBackend, external: ExternalFiles) {
+    this.backend = backend
+    this.external = external
     this.#watermarkGuard = new WatermarkGuard(external.openWatermark, backend, this.#keyAccess)
   }
 

@@ -35,14 +35,13 @@ const sizeOf = ({ bytes, manifest }: Row): number => (bytes?.length ?? 0) + (man
 
 /** The rows of one table, by key and, if they have heights, in the order of `compareRows`. */
 class MemoryTable {
+  readonly name: Table
   readonly rows: Map<string, Row>
   readonly sorted: Row[]
   usedBytes: number
 
-  constructor(
-    readonly name: Table,
-    from?: MemoryTable
-  ) {
+  constructor(name: Table, from?: MemoryTable) {
+    this.name = name
     this.rows = new Map(from?.rows)
     this.sorted = from?.sorted.slice() ?? []
     this.usedBytes = from?.usedBytes ?? 0

@@ -23,17 +23,20 @@ interface Owner {
 }
 
 export class WatermarkGuard {
+  private readonly open: OpenWatermark | null
+  private readonly backend: StorageBackend
+  private readonly keyAccess: KeyAccess
   readonly findings: StoreFinding[] = []
   #opened: Promise<Opened> | null = null
   #replaced = false
   #handlingOvertake: Promise<void> | null = null
 
   /** @param open opens the watermark, or is null for a store that deliberately has none */
-  constructor(
-    private readonly open: OpenWatermark | null,
-    private readonly backend: StorageBackend,
-    private readonly keyAccess: KeyAccess
-  ) {}
+  constructor(open: OpenWatermark | null, backend: StorageBackend, keyAccess: KeyAccess) {
+    this.open = open
+    this.backend = backend
+    this.keyAccess = keyAccess
+  }
 
   #addFinding(finding: StoreFinding): void {
     if (!this.findings.some(known => known.code === finding.code)) this.findings.push(finding)

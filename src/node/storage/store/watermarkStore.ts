@@ -54,8 +54,11 @@ export type LoadedWatermark = SigningWatermark & { foreign: boolean }
  * database wrote.
  */
 export class OvertakenError extends StoreError {
-  constructor(readonly watermark: SigningWatermark) {
+  readonly watermark: SigningWatermark
+
+  constructor(watermark: SigningWatermark) {
     super('unavailable', 'Another node is using the same key, so this node abstains. Stop one of them.')
+    this.watermark = watermark
   }
 }
 /**
@@ -74,6 +77,8 @@ const U64 = 0xffff_ffff_ffff_ffffn
  * outdated records. The caller must reopen the watermark.
  */
 export class WatermarkStore {
+  private readonly file: WatermarkFile
+  readonly writer: number
   /** The last record that this instance read from or wrote to the file. */
   #seen: WatermarkRecord = { ...EMPTY_WATERMARK, writer: 0 }
   #written: SigningWatermark = EMPTY_WATERMARK
@@ -81,10 +86,10 @@ export class WatermarkStore {
   #writing: Promise<void> | null = null
   #overtaken: OvertakenError | null = null
 
-  constructor(
-    private readonly file: WatermarkFile,
-    readonly writer: number
-  ) {}
+  constructor(file: WatermarkFile, writer: number) {
+    this.file = file
+    this.writer = writer
+  }
 
   /** Returns the stored watermark and whether another database wrote it. */
   async read(): Promise<LoadedWatermark> {

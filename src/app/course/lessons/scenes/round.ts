@@ -69,17 +69,17 @@ export const withMarks = (step: StoryStep, marks: Marks): StoryStep => ({
 
 /** A node is named by its number, and a block by its index in the trace. */
 export class Round {
+  readonly height: number
+  options: RoundOptions
   readonly trace: Trace
   readonly script: LabScript
   readonly timeline: HeightTimeline
   readonly nodes: number[]
   readonly #messages: Message[]
 
-  constructor(
-    run: { script: LabScript; trace: Trace },
-    readonly height: number,
-    public options: RoundOptions = {}
-  ) {
+  constructor(run: { script: LabScript; trace: Trace }, height: number, options: RoundOptions = {}) {
+    this.height = height
+    this.options = options
     this.trace = run.trace
     this.script = run.script
     this.timeline = required(run.trace.heights.get(height), `a round at height ${height}`)

@@ -30,6 +30,7 @@ const dislikedBlock = ballot({
 
 /** The first round of a trial, in which two critics dislike the best block. */
 class Standoff {
+  readonly round: Round
   readonly best: number
   readonly second: number
   readonly critics: number[]
@@ -37,7 +38,8 @@ class Standoff {
   /** How long the critics refused, if they gave in. */
   readonly limitMs: number | undefined
 
-  constructor(readonly round: Round) {
+  constructor(round: Round) {
+    this.round = round
     this.best = round.bestBlock
     this.second = required(round.ranking[1], 'a second proposal')
     this.critics = round.senders({ kind: 'vote', block: this.second })

@@ -7,10 +7,12 @@ import { pictureFacts, ruleOf, type PictureFacts, type Rule } from './pictureFac
 
 /** The picture of a node's family. The views change with every vote, but it is redrawn only when its facts do. */
 export class LivePicture {
+  readonly view: NodeState
   readonly rule: Rule | null
   readonly drawing: PictureDrawing
 
-  constructor(readonly view: NodeState) {
+  constructor(view: NodeState) {
+    this.view = view
     const factsAsText = $derived(JSON.stringify(pictureFacts(view)))
     this.rule = $derived(ruleOf(view))
     this.drawing = $derived(drawPicture(JSON.parse(factsAsText) as PictureFacts, key => view.avatarOf(key)))

@@ -49,14 +49,16 @@ const SMALL_MAP = 420
 
 /** Holds the sprites of one match at one size. */
 export class SceneBuilder {
+  readonly names: readonly string[]
+  readonly avatars: readonly Avatar[]
+  readonly side: number
   readonly #sprites = new Map<string, Sprite>()
   readonly #isCrowded: boolean
 
-  constructor(
-    readonly names: readonly string[],
-    readonly avatars: readonly Avatar[],
-    readonly side: number
-  ) {
+  constructor(names: readonly string[], avatars: readonly Avatar[], side: number) {
+    this.names = names
+    this.avatars = avatars
+    this.side = side
     this.#isCrowded = names.length > SMALL_FIELD
   }
 
