@@ -37,7 +37,7 @@ interface Stroke {
   colour: number
 }
 
-/** A wall of 1,024 pixels. The page evaluates the same text, which the TypeScript loader must not transform. */
+/** A wall of 1,024 pixels. The page evaluates the same text. */
 const WALL = `{ initial: new Array(1024).fill(0), apply: (wall, { at, colour }) => wall.with(at, colour) }`
 const wall = (channel: string) => ({
   channel,

@@ -131,7 +131,7 @@ export async function block(): Promise<Report> {
   const computeThread =
     availableParallelism() < 2
       ? null
-      : createComputeThread(workerThreadStarter(new URL('../server/threads/computeEntry.mjs', import.meta.url)), true)
+      : createComputeThread(workerThreadStarter(new URL('../server/threads/computeService.ts', import.meta.url)), true)
   const measured = await withStore(
     async store => {
       const importSequentially = async (cache: VerificationCache): Promise<void> => {

@@ -28,7 +28,6 @@ interface Visit {
   bytes: number
 }
 
-/** The code is a string so that the TypeScript loader does not transform it. */
 const visitScript = (server: string): string => `(async () => {
   const began = performance.now()
   const { startNode } = await import('${server}/quorumble.js')

@@ -23,7 +23,7 @@ const BLOCKS_MS = 60_000
 /** Chromium reports only tasks that take at least this long. */
 const LONG_TASK_MS = 50
 
-/** Collects the durations of long tasks. The code is a string so that tsx does not transform it. */
+/** Collects the durations of long tasks. */
 const WATCH_TASKS = `window.longTasks = []
 new PerformanceObserver(list => {
   for (const { duration } of list.getEntries()) longTasks.push(duration)

@@ -27,7 +27,7 @@ export const hasNamespaces = (): boolean => spawnSync('unshare', unshareArgument
  * @returns the messages that it sent before it ended
  */
 export async function runInNamespace<Result>(program: string, plan: unknown): Promise<Result[]> {
-  const command = unshareArguments(process.execPath, '--import', 'tsx', program, JSON.stringify(plan))
+  const command = unshareArguments(process.execPath, program, JSON.stringify(plan))
   const child = spawn('unshare', command, { stdio: ['ignore', 'inherit', 'inherit', 'ipc'] })
   const results: Result[] = []
   child.on('message', result => results.push(result as Result))

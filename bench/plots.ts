@@ -44,7 +44,7 @@ function scryptWithLibsodium(): void {
 /** Starts a plot worker thread like the server's. */
 function startPlotThread(folder: string): { thread: PlotThread; end: () => void } {
   const { port1, port2 } = new MessageChannel()
-  const worker = new Worker(new URL('../server/threads/plotEntry.mjs', import.meta.url), {
+  const worker = new Worker(new URL('../server/threads/plotService.ts', import.meta.url), {
     workerData: { folder, port: port2 },
     transferList: [port2]
   })

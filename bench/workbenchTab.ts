@@ -20,7 +20,7 @@ const TARGET_MS = 10_000
 /** Chromium reports only tasks that take at least this long. */
 const LONG_TASK_MS = 50
 
-/** Keeps the longest task in `longestTaskMs`. The code is a string so that tsx does not transform it. */
+/** Keeps the longest task in `longestTaskMs`. */
 const WATCH_TASKS = `window.longestTaskMs = 0
 new PerformanceObserver(list => {
   for (const { duration } of list.getEntries()) longestTaskMs = Math.max(longestTaskMs, duration)

@@ -379,7 +379,7 @@ module.exports = {
             'crc-32/',
             'leven/',
             'libsodium-wrappers-sumo/',
-            'prom-client/',
+            '@prometheus-io/client/',
             'snappyjs/',
             'ws/'
           )

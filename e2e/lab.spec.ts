@@ -62,13 +62,7 @@ const digest = async (page: Page): Promise<string> => {
  * events.
  */
 async function digestFromCli(query: string): Promise<string> {
-  const { stdout } = await promisify(execFile)(process.execPath, [
-    '--import',
-    'tsx',
-    'src/sim/cli/main.ts',
-    '--lab',
-    query
-  ])
+  const { stdout } = await promisify(execFile)(process.execPath, ['src/sim/cli/main.ts', '--lab', query])
   return /^four words: (.+)$/m.exec(stdout)![1]!
 }
 

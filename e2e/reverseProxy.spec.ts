@@ -131,15 +131,7 @@ it('leads the visitors of a static site to its default room, also after that roo
   report('default room', async () => {
     const folder = await mkdtemp(`${tmpdir()}/quorumble-page-`)
     onTestFinished(() => rm(folder, { recursive: true }))
-    await promisify(execFile)(process.execPath, [
-      '--import',
-      'tsx',
-      'server/cli/command.ts',
-      'page',
-      folder,
-      '--room',
-      `${origin}/kept/`
-    ])
+    await promisify(execFile)(process.execPath, ['server/cli/command.ts', 'page', folder, '--room', `${origin}/kept/`])
     const html = await readFile(`${folder}/index.html`, 'utf8')
     proxy.isDown = true
     const page = await visit(host.url, async blank => {

@@ -27,7 +27,7 @@ function runMain(
   env: Record<string, string>,
   args: string[] = []
 ): Promise<{ code: number | null; out: string; err: string }> {
-  const child = spawn(process.execPath, ['--import', 'tsx', main, ...args], {
+  const child = spawn(process.execPath, [main, ...args], {
     env: { ...process.env, QUORUMBLE_DATA: data, ...env }
   })
   let [out, err] = ['', '']
@@ -101,7 +101,7 @@ describe('npm start with --invite', () => {
         '--block-interval',
         '500'
       ]
-      const child = spawn(process.execPath, ['--import', 'tsx', main, ...args], {
+      const child = spawn(process.execPath, [main, ...args], {
         env: { ...process.env, HOST: '127.0.0.1' }
       })
       let output = ''

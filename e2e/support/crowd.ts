@@ -15,7 +15,7 @@ const SCRIPT = fileURLToPath(new URL('../../scripts/test/fixtures/crowd.ts', imp
 export function startCrowd({ dataDir, url }: RunningServer, flags: readonly string[]): () => Promise<void> {
   const teacherUrl = `${url}/#/class/teacher=${readFileSync(join(dataDir, 'teacher'), 'utf8').trim()}`
   // The IPC channel closes if this process is killed, which ends the crowd too.
-  const child = spawn(process.execPath, ['--import', 'tsx', SCRIPT, teacherUrl, ...flags], {
+  const child = spawn(process.execPath, [SCRIPT, teacherUrl, ...flags], {
     stdio: ['ignore', 'ignore', 'inherit', 'ipc']
   })
   const exit = once(child, 'exit')

@@ -18,12 +18,12 @@ import { root } from './runCommand.mjs'
 const ENTRIES = {
   quorumble: 'server/cli/command.ts',
   libraryMain: 'server/library/library.ts',
-  agentEntry: 'server/threads/agentService.ts',
-  computeEntry: 'server/threads/computeService.ts',
-  matchEntry: 'server/threads/matchService.ts',
-  plotEntry: 'server/threads/plotService.ts',
-  studentEntry: 'server/threads/studentService.ts',
-  workbenchEntry: 'server/threads/workbenchService.ts'
+  agentService: 'server/threads/agentService.ts',
+  computeService: 'server/threads/computeService.ts',
+  matchService: 'server/threads/matchService.ts',
+  plotService: 'server/threads/plotService.ts',
+  studentService: 'server/threads/studentService.ts',
+  workbenchService: 'server/threads/workbenchService.ts'
 }
 
 /** The globals that fake timers replace. The programs use the real ones from `realTime.ts` instead. */
@@ -80,12 +80,26 @@ const installedCommandsPlugin = {
         }
 }
 
+/** A worker thread is started by the name of its source file, which the package has as JavaScript. */
+const threadFilesPlugin = {
+  name: 'thread-files',
+  /** @param {string} code @param {string} id */
+  transform: (code, id) =>
+    id.includes('/server/threads/') ? { code: code.replaceAll(/(new URL\(.\.\/\w+)\.ts/g, '$1.mjs'), map: null } : null
+}
+
 async function buildPackage() {
   // The output folder is flat, because the programs locate the page and each other by relative
   // path.
   const chunks = '[name]-[hash].mjs'
   await bundleForNode(folder, ENTRIES, {
-    plugins: [installedCommandsPlugin, emitInterpreterPlugin, realTimerPromisesPlugin, licenceNoticePlugins().write],
+    plugins: [
+      installedCommandsPlugin,
+      threadFilesPlugin,
+      emitInterpreterPlugin,
+      realTimerPromisesPlugin,
+      licenceNoticePlugins().write
+    ],
     external: ['classic-level'],
     chunks,
     inject: {

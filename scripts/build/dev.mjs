@@ -22,7 +22,7 @@ function start([file = '', ...args], env, channels = []) {
   })
 }
 
-const server = start([process.execPath, '--import', 'tsx', 'server/main.ts'], { PORT: String(SERVER_PORT) }, ['ipc'])
+const server = start([process.execPath, 'server/main.ts'], { PORT: String(SERVER_PORT) }, ['ipc'])
 const vite = start([...toolCommand('vite')], { QUORUMBLE_DEV_SERVER: `http://127.0.0.1:${SERVER_PORT}` })
 
 let stopping = false

@@ -25,7 +25,7 @@ if (!onlyPrintsInfo && !WITHOUT_PAGE.includes(command)) ensurePageBuilt('npm sta
 
 const entryPoint = join(root, isSubcommand ? 'server/cli/command.ts' : 'server/main.ts')
 // The server shuts down when the IPC channel closes, so also if this process is killed.
-const server = spawn(process.execPath, ['--import', import.meta.resolve('tsx'), entryPoint, ...args], {
+const server = spawn(process.execPath, [entryPoint, ...args], {
   // Files are relative to the folder in which the user ran npm. The data folder of the server or a
   // testnet is relative to the checkout.
   cwd: isSubcommand && command !== 'testnet' ? process.env.INIT_CWD : root,

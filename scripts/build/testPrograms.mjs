@@ -43,7 +43,7 @@ const sourceUrlPlugin = {
 const buildPrograms = () =>
   bundleForNode(folder, ENTRIES, {
     plugins: [sourceUrlPlugin],
-    external: ['classic-level', 'tsx', 'vite'],
+    external: ['classic-level', 'vite'],
     chunks: 'shared/[name]-[hash].mjs'
   })
 

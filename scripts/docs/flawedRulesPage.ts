@@ -69,6 +69,6 @@ cannot run a flawed rule, because only the simulator may import their code.
 The table shows one stored seed for each rule, which \`--seed-start N\` overrides. Every rule was also run on seeds 1 to ${measured[0]!.trials.seeds}.
 Of those ${total('seeds')} runs, ${total('flawedFailed')} failed with the flawed rule and ${total('soundFailed')} with the sound rule.
 
-\`node --import tsx scripts/docs/measureFlawedRules.ts --write\` repeats the measurements and generates this page.
+\`node scripts/docs/measureFlawedRules.ts --write\` repeats the measurements and generates this page.
 `
 }

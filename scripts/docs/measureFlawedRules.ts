@@ -1,7 +1,7 @@
 /**
  * Runs each flawed rule and its sound counterpart in the simulator, and prints the results.
  *
- * Usage: `node --import tsx scripts/docs/measureFlawedRules.ts [options]`
+ * Usage: `node scripts/docs/measureFlawedRules.ts [options]`
  * - `--only ID` runs a single rule.
  * - `--write` writes the results to docs/reference/flawed-rules.md.
  * - `--find` searches for the first seed that reproduces each failure. Use it when a simulator

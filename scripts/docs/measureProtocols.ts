@@ -1,7 +1,7 @@
 /**
  * Prints the latency and message counts of the workbench's reference protocols.
  *
- * Usage: `node --import tsx scripts/docs/measureProtocols.ts [--write]`
+ * Usage: `node scripts/docs/measureProtocols.ts [--write]`
  *
  * With `--write` it updates the table on the page that compares protocols. Run it after changing a
  * reference protocol or the workbench's network; a test fails until you do.

@@ -36,7 +36,7 @@ describe('the costs of the reference protocols', () => {
   it('match the figures on the page', { tags: 'slow' }, () => {
     expect(
       JSON.parse(readFileSync(COSTS_FILE, 'utf8')),
-      'costs.json is out of date: run "node --import tsx scripts/docs/measureProtocols.ts --write"'
+      'costs.json is out of date: run "node scripts/docs/measureProtocols.ts --write"'
     ).toEqual(measureCosts())
   })
 })

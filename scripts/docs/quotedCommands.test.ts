@@ -34,7 +34,7 @@ interface DocumentedCommand {
 }
 
 /**
- * Finds `npm run NAME -- --flag …` and `node --import tsx FILE --flag …` commands. Each one ends
+ * Finds `npm run NAME -- --flag …` and `node FILE --flag …` commands. Each one ends
  * with its code span or line.
  */
 function commandsIn(page: string): DocumentedCommand[] {
@@ -46,7 +46,7 @@ function commandsIn(page: string): DocumentedCommand[] {
       name!,
     rest: rest!
   }))
-  const node = [...page.matchAll(/\bnode --import tsx (\S+\.ts)([^`\n#]*)/g)].map(([text, file, rest]) => ({
+  const node = [...page.matchAll(/\bnode (\S+\.ts)([^`\n#]*)/g)].map(([text, file, rest]) => ({
     text,
     file: file!,
     rest: rest!

@@ -12,7 +12,7 @@ it('reports, repeats and verifies the seeds of the latest run', { timeout: scale
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-long-run-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const file = join(folder, 'record.json')
-  const program = ['--import', 'tsx', 'scripts/test/longRun.ts', '--record', file]
+  const program = ['scripts/test/longRun.ts', '--record', file]
   const run = (flag: string) => spawnSync(process.execPath, [...program, flag], { cwd: root, encoding: 'utf8' })
   const batch = { scenario: 'short', flags: { family: 'chaos', minutes: 2 }, firstSeed: 1, seeds: 1 }
 

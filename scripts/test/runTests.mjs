@@ -96,7 +96,7 @@ async function runSimulation({ name, script, options }) {
   const program =
     script === 'sim'
       ? [...SIMULATOR_GC_FLAGS, await programFile('simulator'), '--trust-own']
-      : ['--import', 'tsx', 'scripts/test/longRun.ts']
+      : ['scripts/test/longRun.ts']
   const result = await runComputation([process.execPath, ...program, ...options.split(' ')], {
     timeoutMs: scaledTimeout(TIMEOUT_MS.sim)
   })
@@ -120,7 +120,7 @@ async function runAllSuites(kind, script) {
 }
 
 async function runModel() {
-  const result = await runComputation([process.execPath, '--import', 'tsx', 'model/check.ts'], {
+  const result = await runComputation([process.execPath, 'model/check.ts'], {
     timeoutMs: scaledTimeout(TIMEOUT_MS.model)
   })
   recordSingle('model', 'npm run model', result)

@@ -26,7 +26,7 @@ async function launch(uid, ...args) {
   const port = await findFreePort()
   const home = path(uid === ROOT ? 'root' : 'service')
   const env = { PATH: process.env.PATH, HOME: home, PORT: String(port), QUORUMBLE_DATA: path('service/data') }
-  const child = spawn(process.execPath, ['--import', 'tsx', COMMAND, ...args], { env, uid, gid: uid })
+  const child = spawn(process.execPath, [COMMAND, ...args], { env, uid, gid: uid })
   const ended = once(child, 'close').then(([code]) => code)
   const status = async () => (await fetch(`http://127.0.0.1:${port}/api/status`)).json()
   const command = { output: '', ended, status, stop: (signal = 'SIGTERM') => (child.kill(signal), ended) }

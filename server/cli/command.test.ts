@@ -12,7 +12,7 @@ import { findFreePort } from '#platform/server/freePort'
 import { startNode } from '../library/library.ts'
 import { askToStop } from './process/stopSignals.mjs'
 
-const COMMAND = [process.execPath, '--import', 'tsx', fileURLToPath(new URL('command.ts', import.meta.url))]
+const COMMAND = [process.execPath, fileURLToPath(new URL('command.ts', import.meta.url))]
 /** Runs a command under a user id that has no entry in the password database. It needs no root. */
 const AS_UNKNOWN_USER = ['unshare', '--user', '--map-user=61999']
 const eventually = { timeout: scaledTimeout(90_000), interval: 100 }

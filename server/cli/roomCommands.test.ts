@@ -17,7 +17,7 @@ const TEST = { timeout: scaledTimeout(240_000) }
 const EVENTUALLY = { timeout: scaledTimeout(90_000), interval: 100 }
 
 function start(...args: string[]) {
-  const child = spawn(process.execPath, ['--import', 'tsx', COMMAND, ...args])
+  const child = spawn(process.execPath, [COMMAND, ...args])
   const output = { out: '', err: '' }
   child.stdout.on('data', chunk => (output.out += String(chunk)))
   child.stderr.on('data', chunk => (output.err += String(chunk)))

@@ -1,6 +1,6 @@
 /** The server's HTTP API. It finds a request's endpoint in the route table and sends the reply. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import type { Registry } from 'prom-client'
+import type { Registry } from '@prometheus-io/client'
 import type { IceServer } from '#shared/iceServers'
 import type { AppCommandRoute } from '../apps/appCommandRoute.ts'
 import type { HostedApps } from '../apps/hostedApps.ts'

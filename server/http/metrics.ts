@@ -2,7 +2,7 @@
  * Exposes the node's metrics in the Prometheus text format. Values are read from the node on each
  * scrape.
  */
-import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client'
+import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from '@prometheus-io/client'
 import type { ServerNode } from '../node/serverNode.ts'
 import { treasuryOutlook } from '../notices/treasuryOutlook.ts'
 import type { RelayTraffic } from './relayGate.ts'
@@ -265,7 +265,7 @@ export function createMetrics(
   return registry
 }
 
-/** Creates prom-client's default metrics, without three sums that are gauges with a counter's suffix. */
+/** Creates the client's default metrics, without three sums that are gauges with a counter's suffix. */
 function createProcessMetrics(): Registry {
   const registry = new Registry()
   collectDefaultMetrics({ register: registry })

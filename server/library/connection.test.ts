@@ -159,7 +159,7 @@ describe('a program that has stopped its node', () => {
 
   it.for(['a dead connection', 'a dial that hangs'])('exits despite %s', TESTNET_TEST, async situation => {
     const proxy = await unreliableProxy((await slowRoom()).port)
-    const child = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', PROGRAM, proxy.url])
+    const child = spawn(process.execPath, ['--input-type=module', '-e', PROGRAM, proxy.url])
     onTestFinished(() => void child.kill())
     await once(child.stdout, 'data')
     proxy.mode = 'silent'

@@ -38,7 +38,7 @@ describe('custom transaction kinds', TESTNET_TEST, () => {
     const net = await testnet({ nodes: 1 })
     const { stdout } = await promisify(execFile)(
       process.execPath,
-      ['--import', 'tsx', 'docs/examples/drive.mjs', net.url],
+      ['docs/examples/drive.mjs', net.url],
       // That configuration maps the package's name to its source.
       { cwd: root, env: { ...process.env, TSX_TSCONFIG_PATH: 'docs/examples/tsconfig.json' }, ...TESTNET_TEST }
     )

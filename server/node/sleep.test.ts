@@ -25,7 +25,7 @@ it.skipIf(process.platform === 'win32')(
     const url = `http://127.0.0.1:${port}`
     const hook = `data:text/javascript,${encodeURIComponent(CLOCK_HOOK)}`
     const flags = ['--data', scratchFolder(), '--recovery', 'none', '--block-interval', '500']
-    const server = spawn(process.execPath, ['--import', 'tsx', '--import', hook, MAIN, ...flags], {
+    const server = spawn(process.execPath, ['--import', hook, MAIN, ...flags], {
       env: { ...process.env, HOST: '127.0.0.1', PORT: String(port) },
       stdio: 'ignore'
     })

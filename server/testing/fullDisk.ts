@@ -29,7 +29,7 @@ export function printedErrors(): string[] {
 
 /** Runs `quorumble` as a process, at most until the test ends. `output` collects the streams that are pipes. */
 export function startCommand(args: readonly string[], stdio: StdioOptions = 'pipe') {
-  const child = spawn(process.execPath, ['--import', 'tsx', COMMAND, ...args], { stdio })
+  const child = spawn(process.execPath, [COMMAND, ...args], { stdio })
   const exitCode = once(child, 'close').then(([code]) => code as number | null)
   const command = {
     output: '',

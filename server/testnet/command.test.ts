@@ -63,7 +63,7 @@ describe('the options of quorumble testnet', () => {
 })
 
 function start(...args: string[]) {
-  const child = spawn(process.execPath, ['--import', 'tsx', COMMAND, 'testnet', ...args])
+  const child = spawn(process.execPath, [COMMAND, 'testnet', ...args])
   const output = { out: '', err: '' }
   child.stdout.on('data', (chunk: Buffer) => (output.out += chunk.toString()))
   child.stderr.on('data', (chunk: Buffer) => (output.err += chunk.toString()))

@@ -2,7 +2,7 @@
  * Serves the page, the HTTP API and the relay for node 0. The port stays open while that node is
  * crashed, and the API then returns 503.
  */
-import type { Registry } from 'prom-client'
+import type { Registry } from '@prometheus-io/client'
 import type { Network } from '#node/ports'
 import { createRelayNetwork } from '#platform/server/relayNode'
 import { localHost } from '../address/hostAddresses.ts'

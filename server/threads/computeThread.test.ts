@@ -62,7 +62,7 @@ describe('server compute thread', () => {
       thread =
         availableParallelism() < 2
           ? null
-          : createComputeThread(workerThreadStarter(new URL('./computeEntry.mjs', import.meta.url)), true)
+          : createComputeThread(workerThreadStarter(new URL('./computeService.ts', import.meta.url)), true)
       const elsewhere = thread ?? {
         verifyBatch: () => Promise.reject(new Error('no compute thread on a single-core machine'))
       }

@@ -11,5 +11,5 @@ import { workerThreadStarter } from '#platform/server/workerThread'
 export function createServerComputeThread(): ComputeThread | null {
   return availableParallelism() < 2
     ? null
-    : createComputeThread(workerThreadStarter(new URL('./computeEntry.mjs', import.meta.url)), false)
+    : createComputeThread(workerThreadStarter(new URL('./computeService.ts', import.meta.url)), false)
 }

@@ -18,7 +18,7 @@ export function openMatchThreads(seeds: number, onTurn: () => void): MatchThread
   const scripts = openScripts(MATCH_TIME_LIMIT_MS)
   const workers = Array.from(
     { length: Math.min(seeds, availableParallelism()) - 1 },
-    () => new Worker(new URL('./matchEntry.mjs', import.meta.url), { execArgv: [] })
+    () => new Worker(new URL('./matchService.ts', import.meta.url), { execArgv: [] })
   )
   const laneOf =
     (worker: Worker): Lane =>

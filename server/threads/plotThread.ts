@@ -70,7 +70,7 @@ function watchPlots(thread: PlotThread, folder: string): () => void {
 export function startPlotThread(folder: string): { thread: PlotThread; end: () => void } {
   const { port1, port2 } = new MessageChannel()
   const data: PlotThreadData = { folder, port: port2 }
-  const worker = new Worker(new URL('./plotEntry.mjs', import.meta.url), {
+  const worker = new Worker(new URL('./plotService.ts', import.meta.url), {
     workerData: data,
     transferList: [port2],
     execArgv: []

@@ -6,7 +6,7 @@ import type { SandboxMessage } from '#platform/sandbox/serve'
 import { systemClock } from '#platform/systemClock'
 
 function spawn(): SandboxWorker {
-  const worker = new Worker(new URL('./agentEntry.mjs', import.meta.url), { execArgv: [] })
+  const worker = new Worker(new URL('./agentService.ts', import.meta.url), { execArgv: [] })
   worker.unref()
   return {
     post: job => worker.postMessage(job),

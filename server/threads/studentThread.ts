@@ -18,7 +18,7 @@ export interface StudentThreadEvents {
 }
 
 export function startStudentThread(room: StudentRoom, events: StudentThreadEvents): StudentThread {
-  const worker = new Worker(new URL('./studentEntry.mjs', import.meta.url), { workerData: room, execArgv: [] })
+  const worker = new Worker(new URL('./studentService.ts', import.meta.url), { workerData: room, execArgv: [] })
   worker.on('message', (message: FromThread) => events.onMessage(message))
   // The databases stay locked until the thread has exited.
   worker.once('error', (error: Error) => worker.once('exit', () => events.onCrash(error.message)))

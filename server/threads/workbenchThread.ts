@@ -7,7 +7,7 @@ import type { WorkbenchWorker } from '#shared/workbench/workbenchClient'
 export async function withWorkbench<T>(work: (client: WorkbenchClient) => Promise<T>): Promise<T> {
   const spawn = (): WorkbenchWorker => {
     // A thread fails to start with some of the options that it would inherit, such as --input-type.
-    const worker = new Worker(new URL('./workbenchEntry.mjs', import.meta.url), { execArgv: [] })
+    const worker = new Worker(new URL('./workbenchService.ts', import.meta.url), { execArgv: [] })
     return {
       post: job => worker.postMessage(job),
       onNote: handler => void worker.on('message', handler),

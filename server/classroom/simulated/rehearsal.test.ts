@@ -32,17 +32,7 @@ let secret: string | undefined
 
 /** Starts the server as a process of its own, so that a test can kill it. */
 async function startServer(): Promise<void> {
-  const args = [
-    '--import',
-    'tsx',
-    MAIN,
-    '--data',
-    data,
-    '--port',
-    String(port),
-    '--block-interval',
-    String(INTERVAL_MS)
-  ]
+  const args = [MAIN, '--data', data, '--port', String(port), '--block-interval', String(INTERVAL_MS)]
   server = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit', ...STOP_CHANNEL] })
   let output = ''
   server.stdout!.on('data', (chunk: Buffer) => (output += chunk.toString()))

@@ -154,15 +154,7 @@ describe('quorumble try', () => {
   it('plays again on each save, also one that replaces the file', { tags: 'slow' }, async () => {
     const folder = await folderWith({ 'my.js': at(0, 0) })
     const path = join(folder, 'my.js')
-    const child = spawn(process.execPath, [
-      '--import',
-      'tsx',
-      'server/cli/command.ts',
-      'try',
-      path,
-      '--watch',
-      ...SHORT
-    ])
+    const child = spawn(process.execPath, ['server/cli/command.ts', 'try', path, '--watch', ...SHORT])
     onTestFinished(() => void child.kill())
     let output = ''
     child.stdout.on('data', data => (output += data))

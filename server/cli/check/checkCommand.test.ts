@@ -377,7 +377,7 @@ describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, (
     const command = fileURLToPath(new URL('../command.ts', import.meta.url))
     const path = join(await folderWith({ 'a.js': FORGETFUL, 'b.js': SOUND }), name)
     const args = ['check', path, ...TASK, '--attacks', 'restart', '--runs', '1000000']
-    const child = spawn(process.execPath, ['--import', 'tsx', command, ...args])
+    const child = spawn(process.execPath, [command, ...args])
     onTestFinished(() => void child.kill())
     child.stdout.destroy()
     const [errors] = await Promise.all([child.stderr.toArray(), once(child, 'exit')])

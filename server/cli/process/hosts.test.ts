@@ -23,7 +23,6 @@ it('a server runs and stops in a worker of a cluster', LONG, async () => {
   const [folder, port] = [scratchFolder(), await findFreePort()]
   const settings = {
     exec: fileURLToPath(new URL('../command.ts', import.meta.url)),
-    execArgv: ['--import', 'tsx'],
     args: ['--port', String(port), '--data', join(folder, 'data'), '--host', '127.0.0.1']
   }
   const primary = `const cluster = require('node:cluster')
@@ -58,11 +57,7 @@ it.runIf(TERMINAL_PROGRAM)(
       })
       console.log('ready')`
     )
-    const terminal = spawn(TERMINAL_PROGRAM!, [
-      '-qec',
-      `exec "${process.execPath}" --import tsx "${service}"`,
-      '/dev/null'
-    ])
+    const terminal = spawn(TERMINAL_PROGRAM!, ['-qec', `exec "${process.execPath}" "${service}"`, '/dev/null'])
     const exit = once(terminal, 'exit')
     onTestFinished(async () => {
       terminal.stdin.write(CTRL_Q + CTRL_C)

@@ -65,7 +65,7 @@ describe.skipIf(process.platform === 'win32')('a command under npm', { timeout: 
     const chain = `nohup quorumble ${TESTNET} >log 2>&1 & until [ -s log ]; do sleep 0.1; done`
     const { folder, log, logs } = project({
       'package.json': JSON.stringify({ name: 'other', scripts: { chain } }),
-      'node_modules/.bin/quorumble': `#!/bin/sh\ncd "${root}" && exec node --import tsx "${COMMAND}" "$@"\n`
+      'node_modules/.bin/quorumble': `#!/bin/sh\ncd "${root}" && exec node "${COMMAND}" "$@"\n`
     })
     const env = {
       PATH: process.env.PATH,

@@ -21,7 +21,7 @@ async function startRelay(behindMs: number): Promise<string> {
     const relay = await createRelayNetwork({ secretKey: new Uint8Array(32), networkId: 'skew', listenPort: 0, announce: [] })
     await relay.network.start({ onGossip: async () => 'accept', onRequest: async (_, bytes) => bytes, onLinks() {} })
     console.log(relay.localAddress)`
-  const child = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '--eval', source], {
+  const child = spawn(process.execPath, ['--input-type=module', '--eval', source], {
     stdio: ['ignore', 'pipe', 'inherit']
   })
   onTestFinished(() => void child.kill())

@@ -42,11 +42,8 @@ const VIEW: ScriptView = {
   memory: null
 }
 
-/** Node's own TypeScript support resolves no import without an extension, so the thread registers a loader. */
-const THREAD_BOOTSTRAP = `import('tsx/esm/api').then(tsx => { tsx.register(); return import(${JSON.stringify(new URL('./testing/thread.ts', import.meta.url).href)}) })`
-
 function spawnThread(): SandboxWorker {
-  const worker = new Worker(THREAD_BOOTSTRAP, { eval: true })
+  const worker = new Worker(new URL('./testing/thread.ts', import.meta.url))
   return {
     post: job => worker.postMessage(job),
     onNote: handler => void worker.on('message', handler),

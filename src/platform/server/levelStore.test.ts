@@ -45,7 +45,7 @@ const WRITER_SCRIPT = `
 describe('LevelStore', () => {
   it('keeps every acknowledged write and no partial write after kill -9', { tags: 'slow' }, async () => {
     const directory = join(root, 'killed')
-    const writer = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', WRITER_SCRIPT, directory], {
+    const writer = spawn(process.execPath, ['--input-type=module', '-e', WRITER_SCRIPT, directory], {
       stdio: ['ignore', 'pipe', 'inherit']
     })
     let committedHeight = 0

@@ -41,7 +41,7 @@ it.each([
 ])('survives %s', (_, outcome, write) => {
   const input = write()
   expect(input.length).toBeLessThan(MAX_QUESTIONS_FILE_BYTES)
-  const flags = ['--max-old-space-size=256', '--import', 'tsx', '--input-type=module', '--eval', READER]
+  const flags = ['--max-old-space-size=256', '--input-type=module', '--eval', READER]
   const { stdout, status } = spawnSync(process.execPath, flags, { input, encoding: 'utf8' })
   expect([stdout, status]).toEqual([outcome, 0])
 })
