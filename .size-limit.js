@@ -3,8 +3,8 @@
  * Size budgets for the gzipped files that a visitor downloads. They exist to catch accidental
  * growth. Raise a budget, with a reason, rather than contort the code to fit it.
  */
-import { readBundle } from './scripts/build/bundleFiles.mjs'
-import { ensurePageBuilt } from './scripts/build/buildPage.mjs'
+import { readBundle } from './scripts/build/bundleFiles.ts'
+import { ensurePageBuilt } from './scripts/build/buildPage.ts'
 
 ensurePageBuilt('npm run check')
 const { firstScreen, firstPeer, screens, sandbox, workbench } = readBundle('dist')

@@ -134,7 +134,7 @@ export default {
   categories: { correctness: 'off' },
   env: { builtin: true },
   options: { reportUnusedDisableDirectives: 'error' },
-  jsPlugins: [fileURLToPath(new URL('scripts/test/synchronousLintRule.mjs', import.meta.url))],
+  jsPlugins: [fileURLToPath(new URL('scripts/test/synchronousLintRule.ts', import.meta.url))],
   ignorePatterns: [
     'dist',
     'program',

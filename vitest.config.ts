@@ -2,11 +2,11 @@ import { globSync, readFileSync } from 'node:fs'
 import { defineConfig } from 'vitest/config'
 import type { ProjectConfig } from 'vitest/node'
 import { svelte } from '@sveltejs/vite-plugin-svelte'
-import { ByDuration } from './scripts/test/byDuration.mjs'
-import { TEST_ENVIRONMENT } from './scripts/test/testEnvironment.mjs'
-import { skippedFiles } from './scripts/test/testPlan.mjs'
-import { scaledTimeout } from './scripts/test/timeouts.mjs'
-import { WORKERS } from './scripts/test/workers.mjs'
+import { ByDuration } from './scripts/test/byDuration.ts'
+import { TEST_ENVIRONMENT } from './scripts/test/testEnvironment.ts'
+import { skippedFiles } from './scripts/test/testPlan.ts'
+import { scaledTimeout } from './scripts/test/timeouts.ts'
+import { WORKERS } from './scripts/test/workers.ts'
 
 /**
  * The default time limit of a test. It is ample for a property test with 10,000 cases, but still
@@ -75,7 +75,7 @@ export default defineConfig({
     execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=64', WITHOUT_WEB_STORAGE],
     maxWorkers: WORKERS.unit,
     hookTimeout: scaledTimeout(TEST_TIMEOUT_MS),
-    setupFiles: ['scripts/test/fixedSeed.mjs', ...WINE_SETUP],
+    setupFiles: ['scripts/test/fixedSeed.ts', ...WINE_SETUP],
     tags: [
       { name: 'slow', description: 'Left out of `npm test`; runs in `npm run test:all`.' },
       { name: 'costly', description: 'Left out of `npm test`; runs in `npm test -- --thorough`.' }

@@ -13,7 +13,7 @@ import { MODEL_VRF } from '#sim/engine/modelVrf'
 import { FAULT_FREE, createScenario } from '#sim/engine/scenario'
 import type { Scenario } from '#sim/engine/scenario'
 import { SIM_EPOCH_MS, Simulation } from '#sim/engine/simulation'
-import { parseFlags } from '#scripts/build/parseFlags.mjs'
+import { parseFlags } from '#scripts/build/parseFlags'
 
 const FILE = new URL('../docs/reference/comparison.md', import.meta.url)
 const NODES = 7

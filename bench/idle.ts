@@ -17,7 +17,7 @@ import type { Status } from '#shared/views/status'
 import { EMPTY_BATCH } from '#node/ports'
 import { findFreePort } from '#platform/server/freePort'
 import { openLevelStore } from '#platform/server/levelStore'
-import { programFile } from '#scripts/build/testPrograms.mjs'
+import { programFile } from '#scripts/build/testPrograms'
 import { formatNumber, formatRatio } from './report.ts'
 import type { Report } from './report.ts'
 

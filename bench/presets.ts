@@ -14,7 +14,7 @@ import type { Measure, Standing } from '#shared/contest/contestRanking'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { openScriptsInProcess } from '#platform/sandbox/testing/inProcess'
 import { playContestRoom } from '#sim/workloads/contestRoom'
-import { parseFlags } from '#scripts/build/parseFlags.mjs'
+import { parseFlags } from '#scripts/build/parseFlags'
 
 const { values } = parseFlags({
   options: {

@@ -4,7 +4,7 @@
  * machine.
  */
 import { availableParallelism, cpus } from 'node:os'
-import { ensurePageBuilt } from '#scripts/build/buildPage.mjs'
+import { ensurePageBuilt } from '#scripts/build/buildPage'
 import { apps } from './apps.ts'
 import { backing } from './backing.ts'
 import { block } from './block.ts'
@@ -38,7 +38,7 @@ import { wifi } from './wifi.ts'
 import { witness } from './witness.ts'
 import { workbench } from './workbench.ts'
 import { workbenchTab } from './workbenchTab.ts'
-import { parseFlags } from '#scripts/build/parseFlags.mjs'
+import { parseFlags } from '#scripts/build/parseFlags'
 
 const { values } = parseFlags({
   options: {

@@ -529,15 +529,7 @@ module.exports = {
       comment: 'This file has no imports and no importers. Delete it, or list it as an entry point in this rule.',
       from: {
         orphan: true,
-        pathNot: [
-          TESTS,
-          '[.]d[.]ts$',
-          '^scripts/.+[.]mjs$',
-          '^[^/]+$',
-          '/testing/cheats/',
-          '/realIndexedDb[.]ts$',
-          '/webkitWindow[.]js$'
-        ]
+        pathNot: [TESTS, '[.]d[.]ts$', '^[^/]+$', '/testing/cheats/', '/realIndexedDb[.]ts$', '/webkitWindow[.]js$']
       },
       to: {}
     },

@@ -1,7 +1,7 @@
 /** Follows one tab through a turn on the committee, in a room with more members than seats. */
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { programFile } from '#scripts/build/testPrograms.mjs'
+import { programFile } from '#scripts/build/testPrograms'
 import { auditView } from './support/axe.ts'
 import { sharedBrowser } from './support/chromium.ts'
 import { joinTab, serverStatus } from './support/node.ts'

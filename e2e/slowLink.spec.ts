@@ -1,7 +1,7 @@
 /** Tests a phone whose link takes 1.4 s each way and blocks nothing, so that nothing may be blamed. */
 import type { Page } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
-import { slowProxy } from '#scripts/test/slowProxy.mjs'
+import { slowProxy } from '#scripts/test/slowProxy'
 import { sharedBrowser } from './support/chromium.ts'
 import { PHONE } from './support/classroom.ts'
 import { joinTab, status, waitForStatus } from './support/node.ts'

@@ -1,9 +1,9 @@
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
-import { ByDuration } from '../scripts/test/byDuration.mjs'
-import { TEST_ENVIRONMENT } from '../scripts/test/testEnvironment.mjs'
-import { skippedFiles } from '../scripts/test/testPlan.mjs'
+import { ByDuration } from '../scripts/test/byDuration.ts'
+import { TEST_ENVIRONMENT } from '../scripts/test/testEnvironment.ts'
+import { skippedFiles } from '../scripts/test/testPlan.ts'
 
 /**
  * The timeout of a whole test. Every wait in a spec has its own timeout, so this one only ends a

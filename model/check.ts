@@ -1,7 +1,7 @@
 /**
  * `npm run model [-- NAME ...]` runs every check of the model, or the named ones. See README.md.
  */
-import { ensureSpin } from '#scripts/test/installSpin.mjs'
+import { ensureSpin } from '#scripts/test/installSpin'
 import { BUGS, CONFIGURATIONS } from './configurations.ts'
 import type { Configuration } from './configurations.ts'
 import type { Trace } from './recorder.ts'

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { copyFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { root } from '#scripts/build/runCommand.mjs'
+import { root } from '#scripts/build/runCommand'
 import type { Bug, Configuration } from './configurations.ts'
 import { maskOf, parametersHeader, setupHeader } from './parameters.ts'
 import type { Trace } from './recorder.ts'

@@ -13,7 +13,7 @@ import { tableOf } from '#shared/contest/contestRanking'
 import { formatMatchFile } from '#shared/match/matchFile'
 import { matchRecords } from '#shared/match/matchRanking'
 import { toCsv } from '#shared/text/csv'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { RELEASE_E5E29C06 as samples } from './testing/released.ts'
 import { serveClass } from './testing/servedClass.ts'
 

@@ -5,7 +5,7 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { exportOrImport } from './cli/backup/exportImport.ts'
 import { readOptions } from './cli/options/options.ts'
 import { startNode } from './library/library.ts'

@@ -3,7 +3,7 @@ import { isClassRunningAt } from '#shared/classroom/runningClass'
 import { OfflineCopy, type Build } from '#platform/offline/offlineCopy'
 import type { ServiceWorkerScope } from '#platform/offline/serviceWorkerScope'
 
-/** The build's description, which is prepended by scripts/build/offlineWorker.mjs. */
+/** The build's description, which is prepended by scripts/build/offlineWorker.ts. */
 declare const __BUILD__: Build
 
 const worker = self as unknown as ServiceWorkerScope

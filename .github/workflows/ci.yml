@@ -87,4 +87,4 @@ jobs:
           npm install ./quorumble-*.tgz
           npm start
       - name: Run the server, a class, a testnet and check
-        run: node scripts/smoke/smoke.mjs "$PROJECT"
+        run: node scripts/smoke/smoke.ts "$PROJECT"

@@ -7,7 +7,7 @@
  * through which the room grows, as full nodes and optionally `+` light nodes. Commas separate halls.
  */
 import { fileURLToPath } from 'node:url'
-import { programFile } from '#scripts/build/testPrograms.mjs'
+import { programFile } from '#scripts/build/testPrograms'
 import { median } from '../measure.ts'
 import { hasNamespaces, runInNamespace } from '../namespace.ts'
 import { formatDuration, formatNumber, formatRatio } from '../report.ts'

@@ -7,7 +7,7 @@ import { HOUSE_AGENTS } from '#agent/config/presets'
 import type { PastClass } from '#shared/classroom/pastClass'
 import { startServer } from '#e2e/support/server'
 import type { RunningServer, ServerOptions } from '#e2e/support/server'
-import { TEST_ENVIRONMENT } from '#scripts/test/testEnvironment.mjs'
+import { TEST_ENVIRONMENT } from '#scripts/test/testEnvironment'
 import { listOf, withFolder } from './job.ts'
 
 /** The program as the package installs it. */

@@ -3,7 +3,7 @@
  * that. A ratio above 10 shows a cost that grows faster than the input, as does a ratio above 1 for a time per item.
  * `QUORUMBLE_TENFOLD=try,answers` selects jobs.
  */
-import { ensurePackageBuilt } from '#scripts/build/buildPackage.mjs'
+import { ensurePackageBuilt } from '#scripts/build/buildPackage'
 import { formatDuration, formatRatio } from '../report.ts'
 import type { Report, Row } from '../report.ts'
 import { COMMAND_JOBS } from './command.ts'

@@ -5,7 +5,7 @@
 import { mkdtempDisposable } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { ensurePackageBuilt } from '#scripts/build/buildPackage.mjs'
+import { ensurePackageBuilt } from '#scripts/build/buildPackage'
 import { formatDuration, formatNumber, formatRatio } from '../report.ts'
 import type { Report, Row } from '../report.ts'
 import { CLIENTS } from './contender.ts'

@@ -11,7 +11,7 @@
 import { fileURLToPath } from 'node:url'
 import { findRelease } from '#e2e/support/release'
 import type { Release } from '#e2e/support/release'
-import { programFile } from '#scripts/build/testPrograms.mjs'
+import { programFile } from '#scripts/build/testPrograms'
 import { hasNamespaces, runInNamespace } from '../namespace.ts'
 import { formatDuration, formatNumber, formatRatio } from '../report.ts'
 import type { Report, Row } from '../report.ts'

@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
-import { TEST_ENVIRONMENT } from '../../scripts/test/testEnvironment.mjs'
+import { TEST_ENVIRONMENT } from '../../scripts/test/testEnvironment.ts'
 
 /**
  * The timeout of a whole test. Every wait has its own deadline and message, so this only ends a

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import type { JSHandle, Page } from 'playwright-core'
-import { sampleOf } from '#scripts/test/tier.mjs'
+import { sampleOf } from '#scripts/test/tier'
 
 const axeSource = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { chromium, type Browser, type BrowserContext } from 'playwright-core'
-import { findChromium, hasUsableSandbox } from '#scripts/test/chromium.mjs'
+import { findChromium, hasUsableSandbox } from '#scripts/test/chromium'
 
 /** The timeout for launching the browser, which is enough for a busy two-core machine. */
 const LAUNCH_TIMEOUT_MS = 60_000

@@ -4,7 +4,7 @@
  */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
-import { programFile } from '#scripts/build/testPrograms.mjs'
+import { programFile } from '#scripts/build/testPrograms'
 import type { ChainOptions, GeneratedChain } from '#scripts/test/fixtures/makeChain'
 
 export async function longChain(options: ChainOptions): Promise<GeneratedChain> {

@@ -5,8 +5,8 @@ import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { AS_TREE, signalTree } from '#scripts/build/processTree.mjs'
-import { programFile } from '#scripts/build/testPrograms.mjs'
+import { AS_TREE, signalTree } from '#scripts/build/processTree'
+import { programFile } from '#scripts/build/testPrograms'
 import { scaleBlockInterval, waitFor } from './wait.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -106,7 +106,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   // The testnet command reads no environment variable.
   const command =
     program === undefined
-      ? [by === 'npm start' ? 'scripts/build/start.mjs' : await programFile(by), ...args]
+      ? [by === 'npm start' ? 'scripts/build/start.ts' : await programFile(by), ...args]
       : [program, ...args, '--port', String(port)]
   const child = spawn(process.execPath, command, {
     cwd: program === undefined ? root : dirname(program),

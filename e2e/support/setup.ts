@@ -1,4 +1,4 @@
 /** Builds the page and the test programs once, before any spec runs. */
-import { ensureBuilt } from '#scripts/build/testPrograms.mjs'
+import { ensureBuilt } from '#scripts/build/testPrograms'
 
 export default ensureBuilt

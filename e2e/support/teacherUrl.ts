@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import type { Page } from 'playwright-core'
-import { programFile } from '#scripts/build/testPrograms.mjs'
+import { programFile } from '#scripts/build/testPrograms'
 import type { RunningServer } from './server.ts'
 
 /** Does what an operator does when the server's output is redirected. */

@@ -3,7 +3,7 @@
  * load.
  */
 import { availableParallelism, loadavg } from 'node:os'
-import { machineSlowdown } from '#scripts/test/timeouts.mjs'
+import { machineSlowdown } from '#scripts/test/timeouts'
 
 /**
  * Bounds for the polling interval, which is a tenth of the time waited so far. Each poll takes CPU

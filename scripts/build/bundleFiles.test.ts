@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { importClosure, readBundle } from './bundleFiles.mjs'
+import { importClosure, readBundle } from './bundleFiles.ts'
 
 let dist = ''
 const write = (path: string, text: string) => {

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import ts from 'typescript'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { writeDeclarations } from './declarations.mjs'
+import { writeDeclarations } from './declarations.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const folder = mkdtempSync(join(tmpdir(), 'quorumble-types-'))

@@ -1,8 +1,8 @@
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { packageImportPath } from './packageImports.mjs'
-import { root } from './runCommand.mjs'
+import { packageImportPath } from './packageImports.ts'
+import { root } from './runCommand.ts'
 
 it.each([
   '#core/result',
@@ -10,7 +10,7 @@ it.each([
   '#app/i18n/en',
   '#app/App.svelte',
   '#app/lab/playhead.svelte.js',
-  '#scripts/build/setup.mjs'
+  '#scripts/build/setup'
 ])('resolves %s as Node does', specifier => {
   expect(join(root, packageImportPath(specifier))).toBe(createRequire(import.meta.url).resolve(specifier))
 })

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 
-const script = fileURLToPath(new URL('../test/check.mjs', import.meta.url))
+const script = fileURLToPath(new URL('../test/check.ts', import.meta.url))
 
 it.each([
   ['--olny', 2, "Unknown option '--olny'. Options: --only VALUE\n"],

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { signalTree } from './processTree.mjs'
+import { signalTree } from './processTree.ts'
 
 // On Windows itself, runCommand.test.ts ends a real tree.
 it.skipIf(process.platform === 'win32')('uses taskkill on Windows, but never for a child that has exited', () => {

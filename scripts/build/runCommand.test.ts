@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, vi } from 'vitest'
-import { runCommand, toolCommand, drainJobs } from './runCommand.mjs'
+import { runCommand, toolCommand, drainJobs } from './runCommand.ts'
 
 const TIMEOUT_MS = 20_000
 const node = (code: string) => [process.execPath, '-e', code]

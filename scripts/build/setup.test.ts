@@ -1,19 +1,24 @@
+import { spawnSync } from 'node:child_process'
 import { mkdir, mkdtemp, rm, utimes, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { isStale } from './freshness.mjs'
-import { isInstalled, nodeVersionError } from './setup.mjs'
+import { isStale } from './freshness.ts'
+import { isInstalled } from './setup.ts'
 
-describe('nodeVersionError', () => {
-  it.each(['26.1.0', '26.15.1', '27.0.0'])('accepts Node version %s', version =>
-    expect(nodeVersionError(version)).toBeNull()
+describe('the check of the Node version', () => {
+  const check = (version: string) => {
+    const program = `Object.defineProperty(process.versions, 'node', { value: '${version}' }); require('./checkNode.cjs')`
+    return spawnSync(process.execPath, ['-e', program], { cwd: import.meta.dirname, encoding: 'utf8' })
+  }
+  it.each(['26.1.0', '26.15.1', '27.0.0'])('accepts %s', version =>
+    expect(check(version)).toMatchObject({ status: 0, stderr: '' })
   )
-  it.each(['4.0.0', '20.19.0', '24.1.0', '25.9.0', '26.0.0'])(
-    'rejects Node version %s with upgrade instructions',
-    version => {
-      expect(nodeVersionError(version)).toMatch(/Node 26\.1 or newer.*nodejs\.org/)
-    }
+  it.each(['4.0.0', '20.19.0', '24.1.0', '25.9.0', '26.0.0'])('refuses %s, and says how to upgrade', version =>
+    expect(check(version)).toMatchObject({
+      status: 1,
+      stderr: expect.stringMatching(/Node 26\.1 or newer.*nodejs\.org/)
+    })
   )
 })
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { build } from 'vite'
 import { expect, it, onTestFinished } from 'vitest'
-import { singleFileWorker } from './singleFileWorker.mjs'
+import { singleFileWorker } from './singleFileWorker.ts'
 
 /** Builds a page whose worker shares a module with a lazily loaded chunk. */
 function buildWorker(plugin) {

@@ -5,7 +5,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import ts from 'typescript'
-import { packageImportPath } from '../build/packageImports.mjs'
+import { packageImportPath } from '../build/packageImports.ts'
 
 export interface NamedNumber {
   /**

@@ -6,7 +6,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { collectApiExamples, renderApiPage } from './apiPage.ts'
 import { buildOpenApi } from './openApi.ts'
-import { parseFlags } from '../build/parseFlags.mjs'
+import { parseFlags } from '../build/parseFlags.ts'
 
 const { values } = parseFlags({ options: { write: { type: 'boolean', default: false } } })
 // The server that supplies the examples reads this file.

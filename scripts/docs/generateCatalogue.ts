@@ -12,8 +12,8 @@ import { buildExamples } from './catalogue/examples.ts'
 import { renderCatalogueJson, renderMessagesPage } from './catalogue/renderCatalogue.ts'
 import { renderGlossaryPage } from './glossaryPage.ts'
 import { renderLimitsPage } from './limitsPage.ts'
-import { parseFlags } from '../build/parseFlags.mjs'
-import { root } from '../build/runCommand.mjs'
+import { parseFlags } from '../build/parseFlags.ts'
+import { root } from '../build/runCommand.ts'
 
 const { values } = parseFlags({ options: { write: { type: 'boolean', default: false } } })
 const catalogue = buildCatalogue(buildExamples())

@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
-import { portableRelative } from '../build/portablePath.mjs'
+import { portableRelative } from '../build/portablePath.ts'
 import { ConstantReader } from './constantReader.ts'
 import { renderLimitsPage } from './limitsPage.ts'
 

@@ -3,7 +3,7 @@ import { existsSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os'
 import { join, matchesGlob } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { root } from '../build/runCommand.mjs'
+import { root } from '../build/runCommand.ts'
 import { brokenLinks, manualPages } from './manual.ts'
 
 const read = (path: string) => readFileSync(join(root, path), 'utf8')

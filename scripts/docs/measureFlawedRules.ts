@@ -15,7 +15,7 @@ import { FLAWED_RULES } from '#sim/flawedRules/index'
 import { formatOutcome } from '#sim/flawedRules/report'
 import { renderFlawedRulesPage } from './flawedRulesPage.ts'
 import type { RuleResults } from './flawedRulesPage.ts'
-import { parseFlags } from '../build/parseFlags.mjs'
+import { parseFlags } from '../build/parseFlags.ts'
 
 const { values } = parseFlags({
   options: {

@@ -7,7 +7,7 @@
  * reference protocol or the workbench's network; a test fails until you do.
  */
 import { writeFileSync } from 'node:fs'
-import { parseFlags } from '../build/parseFlags.mjs'
+import { parseFlags } from '../build/parseFlags.ts'
 import { COSTS_FILE, measureCosts } from './protocolCosts.ts'
 
 const { values } = parseFlags({ options: { write: { type: 'boolean', default: false } } })

@@ -6,7 +6,7 @@ import { readOptions } from '#server/cli/options/options'
 import { SERVER_FLAGS } from '#server/cli/options/serverFlags'
 import { TESTNET_FLAGS } from '#server/testnet/command'
 import { FLAGS as SIM_FLAGS } from '#sim/cli/flags'
-import { root } from '../build/runCommand.mjs'
+import { root } from '../build/runCommand.ts'
 import { currentManual } from './manualExamples.ts'
 
 const read = (path: string) => readFileSync(join(root, path), 'utf8')

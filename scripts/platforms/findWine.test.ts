@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { findWine } from './findWine.mjs'
+import { findWine } from './findWine.ts'
 
 // The stand-ins are shell scripts.
 describe.skipIf(process.platform === 'win32')('findWine', () => {

@@ -3,10 +3,10 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync }
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { root } from '../build/runCommand.mjs'
-import { affectedFiles } from './affectedFiles.mjs'
-import { importsFingerprint, prepareCache, rememberSuccess } from './checkCache.mjs'
-import { projectFiles } from './projectFiles.mjs'
+import { root } from '../build/runCommand.ts'
+import { affectedFiles } from './affectedFiles.ts'
+import { importsFingerprint, prepareCache, rememberSuccess } from './checkCache.ts'
+import { projectFiles } from './projectFiles.ts'
 
 function write(folder: string, files: Record<string, string>, modifiedAt = 1000) {
   for (const [path, text] of Object.entries(files)) {

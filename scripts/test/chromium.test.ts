@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { findChromium, hasUsableSandbox } from './chromium.mjs'
+import { findChromium, hasUsableSandbox } from './chromium.ts'
 
 // On macOS, a real browser in /Applications would be found first.
 it.skipIf(process.platform === 'darwin')('finds Edge where Windows installs it, but prefers Chrome', async () => {

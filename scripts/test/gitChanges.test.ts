@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, it, onTestFinished } from 'vitest'
-import { GitError, latestChanges } from './gitChanges.mjs'
+import { GitError, latestChanges } from './gitChanges.ts'
 
 function git(folder: string, args: string[], date = '2027-01-01T00:00:00Z') {
   const env = { ...process.env, GIT_AUTHOR_DATE: date, GIT_COMMITTER_DATE: date }

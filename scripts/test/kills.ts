@@ -12,7 +12,7 @@ import { KillHarness, type KillStats } from '#e2e/support/killHarness'
 import { createSmallDisk, hasSmallDisks } from '#scripts/test/fixtures/smallDisk'
 import { openLevelStore } from '#platform/server/levelStore'
 import { storeDirectory } from '#server/node/dataDirectory'
-import { parseFlags } from '../build/parseFlags.mjs'
+import { parseFlags } from '../build/parseFlags.ts'
 
 /** The size of the server's disk, which holds the chain of the longest run. */
 const DISK_MEGABYTES = 256

@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { root } from '../build/runCommand.mjs'
+import { root } from '../build/runCommand.ts'
 import { loadRecord, saveRecord } from './longRunRecord.ts'
-import { scaledTimeout } from './timeouts.mjs'
+import { scaledTimeout } from './timeouts.ts'
 
 it('reports, repeats and verifies the seeds of the latest run', { timeout: scaledTimeout(120_000) }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-long-run-'))

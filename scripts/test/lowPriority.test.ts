@@ -1,8 +1,8 @@
 import { getPriority } from 'node:os'
 import { expect, it } from 'vitest'
-import { runCommand } from '../build/runCommand.mjs'
-import { withLowPriority } from './lowPriority.mjs'
-import { scaledTimeout } from './timeouts.mjs'
+import { runCommand } from '../build/runCommand.ts'
+import { withLowPriority } from './lowPriority.ts'
+import { scaledTimeout } from './timeouts.ts'
 
 it('lowers the priority of a command, and passes on its arguments and its failure', async () => {
   const script = 'console.log(os.getPriority(), process.argv[1]); process.exitCode = 3'

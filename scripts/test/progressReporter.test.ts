@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { root, runCommand, toolCommand } from '../build/runCommand.mjs'
-import { scaledTimeout } from './timeouts.mjs'
+import { root, runCommand, toolCommand } from '../build/runCommand.ts'
+import { scaledTimeout } from './timeouts.ts'
 
 it('prints the failures of tests, hooks and imports with their stage and cause', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-reporter-'))
@@ -16,7 +16,7 @@ it('prints the failures of tests, hooks and imports with their stage and cause',
     'import.test.js': "throw new Error('no module')"
   }
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text)
-  const reporter = `--reporter=${join(root, 'scripts/test/progressReporter.mjs')}`
+  const reporter = `--reporter=${join(root, 'scripts/test/progressReporter.ts')}`
   const command = [...toolCommand('vitest'), 'run', '--root', folder, '--globals', '--maxWorkers=1', reporter]
   const { ok, output } = await runCommand(command, {
     timeoutMs: scaledTimeout(60_000),

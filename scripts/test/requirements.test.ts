@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { afterEach, expect, it, vi } from 'vitest'
-import { missingRequirements } from './requirements.mjs'
+import { missingRequirements } from './requirements.ts'
 
 afterEach(() => vi.unstubAllEnvs())
 
@@ -23,7 +23,7 @@ it.each([
   ['all', 1, /0 passed, 1 failed\n$/],
   ['networks', 1, /^QUORUMBLE_REQUIRE contains "networks"/]
 ])('in CI without namespaces, QUORUMBLE_REQUIRE="%s" ends test:networks with code %i', (required, code, output) => {
-  const script = fileURLToPath(new URL('testNetworks.mjs', import.meta.url))
+  const script = fileURLToPath(new URL('testNetworks.ts', import.meta.url))
   const env = { PATH: '', CI: 'true', QUORUMBLE_REQUIRE: required }
   const { status, stdout, stderr } = spawnSync(process.execPath, [script], { env, encoding: 'utf8' })
   expect(stderr + stdout).toMatch(output)

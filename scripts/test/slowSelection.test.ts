@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { root } from '../build/runCommand.mjs'
-import { balancedShards, isSpec, secondsIn } from './durations.mjs'
-import { BROAD_TESTS, FEATURES, specFile } from './features.mjs'
-import { projectFiles } from './projectFiles.mjs'
-import { mergeByAge, selectSlowTests, takeWithin } from './slowSelection.mjs'
+import { root } from '../build/runCommand.ts'
+import { balancedShards, isSpec, secondsIn } from './durations.ts'
+import { BROAD_TESTS, FEATURES, specFile } from './features.ts'
+import { projectFiles } from './projectFiles.ts'
+import { mergeByAge, selectSlowTests, takeWithin } from './slowSelection.ts'
 
 const files = projectFiles(root)
 

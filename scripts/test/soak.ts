@@ -16,7 +16,7 @@ import { exportOrImport } from '#server/cli/backup/exportImport'
 import { readOptions } from '#server/cli/options/options'
 import { startNode } from '#server/library/library'
 import { createSmallDisk } from '#scripts/test/fixtures/smallDisk'
-import { parseFlags } from '../build/parseFlags.mjs'
+import { parseFlags } from '../build/parseFlags.ts'
 
 /** The disk holds two copies of the chain and its backup. */
 const DISK_MEGABYTES = 512

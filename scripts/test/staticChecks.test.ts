@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { runCheck } from './staticChecks.mjs'
+import { runCheck } from './staticChecks.ts'
 
 const PASSES = { ok: true, timedOut: false, seconds: 1, output: '' }
 const FAILS = { ...PASSES, ok: false }

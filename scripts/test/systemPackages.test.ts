@@ -4,9 +4,9 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { which } from './systemPackages.mjs'
+import { which } from './systemPackages.ts'
 
-const MODULE = new URL('./systemPackages.mjs', import.meta.url).href
+const MODULE = new URL('./systemPackages.ts', import.meta.url).href
 const isDebian = existsSync('/etc/os-release') && /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8'))
 const INSTALL = 'apt-get install -y --no-install-recommends coturn'
 

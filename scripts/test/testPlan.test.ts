@@ -4,11 +4,11 @@ import { dirname, join, sep } from 'node:path'
 import { promisify } from 'node:util'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { createVitest, parseCLI } from 'vitest/node'
-import { root, toolCommand } from '../build/runCommand.mjs'
-import { COSTLY_TESTS } from './costlyTests.mjs'
-import { projectFiles } from './projectFiles.mjs'
-import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan, skippedFiles, THOROUGH_PLAN, UNIT_FILTERS } from './testPlan.mjs'
-import { sampleOf } from './tier.mjs'
+import { root, toolCommand } from '../build/runCommand.ts'
+import { COSTLY_TESTS } from './costlyTests.ts'
+import { projectFiles } from './projectFiles.ts'
+import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan, skippedFiles, THOROUGH_PLAN, UNIT_FILTERS } from './testPlan.ts'
+import { sampleOf } from './tier.ts'
 
 const shardsOf = (count: number) => Array.from({ length: count }, (_, i) => shardPlan({ index: i + 1, count }))
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { countSummary, countVitest, describeSlowestFiles, replayCommandsFor, sumCounts } from './testResults.mjs'
+import { countSummary, countVitest, describeSlowestFiles, replayCommandsFor, sumCounts } from './testResults.ts'
 
 const file = (status: string, ...tests: string[]) => ({
   status,

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { machineSlowdown, scaledTimeout } from './timeouts.mjs'
+import { machineSlowdown, scaledTimeout } from './timeouts.ts'
 
 afterEach(() => vi.unstubAllEnvs())
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { workersFor } from './workers.mjs'
+import { workersFor } from './workers.ts'
 
 it.each([
   [1, 1, { total: 2, unit: 2, besideUnit: 1 }],

@@ -7,10 +7,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { findFreePort } from '#platform/server/freePort'
 import { startNode } from '../library/library.ts'
-import { askToStop } from './process/stopSignals.mjs'
+import { askToStop } from './process/stopSignals.ts'
 
 const COMMAND = [process.execPath, fileURLToPath(new URL('command.ts', import.meta.url))]
 /** Runs a command under a user id that has no entry in the password database. It needs no root. */

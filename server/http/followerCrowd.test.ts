@@ -1,7 +1,7 @@
 /** @module-tag slow */
 /** A few hundred followers reach one server from one address, over real WebSockets and the public port. */
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import type { NetworkHandlers } from '#node/ports'
 import { MAX_FOLLOWER_REQUESTS } from '#platform/libp2p/limits'
 import { createTabNetwork } from '#platform/libp2p/tabNode'

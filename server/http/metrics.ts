@@ -85,7 +85,7 @@ export function createMetrics(
       labelNames: label === undefined ? [] : [label],
       registers: [registry],
       // The node holds the current values, so a scrape replaces the previous ones.
-      collect(this: Gauge | Counter) {
+      collect(this: Gauge<string> | Counter<string>) {
         this.reset()
         const currentNode = node()
         if (currentNode === null) return

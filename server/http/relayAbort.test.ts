@@ -2,7 +2,7 @@
 import { webSockets } from '@libp2p/websockets'
 import { multiaddr } from '@multiformats/multiaddr'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { createNode } from '#platform/libp2p/createNode'
 import { withCustomSocket } from '#platform/libp2p/workarounds/customSocket'
 import { openSocket } from '#platform/server/openSocket'

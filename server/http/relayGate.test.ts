@@ -3,7 +3,7 @@ import type { Server as HttpServer } from 'node:http'
 import { connect } from 'node:net'
 import type { AddressInfo, Server, Socket } from 'node:net'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { RELAY_LIMITS, RelayGate } from './relayGate.ts'
 import type { AcceptWebSocket, RelayLimits } from './relayGate.ts'
 

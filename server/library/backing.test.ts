@@ -5,7 +5,7 @@
 import { expect, it, onTestFinished } from 'vitest'
 import type { TransactionIntent } from '#shared/chain/intents'
 import { ENDORSEMENT_BLOCKS } from '#core/limits'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { readOptions } from '../cli/options/options.ts'
 import { POLL, serve } from '../testing/inProcessServer.ts'
 import type { InProcessServer } from '../testing/inProcessServer.ts'

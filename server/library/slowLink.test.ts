@@ -3,8 +3,8 @@
  * @module-tag slow
  */
 import { expect, it, onTestFinished } from 'vitest'
-import { slowProxy } from '#scripts/test/slowProxy.mjs'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { slowProxy } from '#scripts/test/slowProxy'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { testnet } from '../testing/testnet.ts'
 import { startNode } from './library.ts'
 import type { NodeOptions, RunningNode } from './library.ts'

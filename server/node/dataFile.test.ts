@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, expect, it, vi } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { exportOrImport } from '../cli/backup/exportImport.ts'
 import { readOptions } from '../cli/options/options.ts'
 import { printedErrors } from '../testing/fullDisk.ts'

@@ -2,7 +2,7 @@
 /** Tests a room with more full nodes than seats, over real libp2p. */
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { readOptions } from '../cli/options/options.ts'
 import { startServer } from '../server.ts'
 import { scratchFolder } from '../testing/released.ts'

@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { readOptions } from '../cli/options/options.ts'
 import { POLL, serve } from '../testing/inProcessServer.ts'
 import { createSmallDisk, hasSmallDisks } from '#scripts/test/fixtures/smallDisk'

@@ -2,7 +2,7 @@
 /** Checks that a real single-validator server continues from a backup taken at any moment. */
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { readOptions } from '../cli/options/options.ts'
 import { openStore } from '../server.ts'
 import { freshServerIdentity } from './serverKey.ts'

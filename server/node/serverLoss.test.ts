@@ -2,7 +2,7 @@
 /** Stops a server of a room whose voters are spread over two servers and have no direct links. */
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { readOptions } from '../cli/options/options.ts'
 import { startNode } from '../library/library.ts'
 import { startServer } from '../server.ts'

@@ -5,7 +5,7 @@
 import { readdirSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { forceRestart } from './forcedRestart.ts'
 import { openNode } from './openNode.ts'
 import { readOptions } from '../cli/options/options.ts'

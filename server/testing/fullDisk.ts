@@ -4,7 +4,7 @@ import type { StdioOptions } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
 import { expect, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { createSmallDisk } from '#scripts/test/fixtures/smallDisk'
 import type { SmallDisk } from '#scripts/test/fixtures/smallDisk'
 

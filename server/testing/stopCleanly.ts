@@ -1,6 +1,6 @@
 /** Asks a server to shut down: with SIGTERM, or on Windows, where every signal kills at once, over IPC. */
 import type { ChildProcess } from 'node:child_process'
-import { askToStop } from '../cli/process/stopSignals.mjs'
+import { askToStop } from '../cli/process/stopSignals.ts'
 
 const IS_WINDOWS = process.platform === 'win32'
 

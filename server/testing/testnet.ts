@@ -1,7 +1,7 @@
 /** Helpers for the tests of the testnet. */
 import { join } from 'node:path'
 import { onTestFinished } from 'vitest'
-import { machineSlowdown, scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { machineSlowdown, scaledTimeout } from '#scripts/test/timeouts'
 import { startTestnet } from '../library/library.ts'
 import type { Testnet, TestnetAccount, TestnetOptions } from '../library/library.ts'
 import { RELEASE_DE6050D3 } from './released.ts'

@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { expect, onTestFinished, vi } from 'vitest'
 import type { NodeStore } from '#node/ports'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { readOptions } from '../cli/options/options.ts'
 import type { ServerOptions } from '../cli/options/options.ts'
 import { openNode } from '../node/openNode.ts'

@@ -2,7 +2,7 @@
 /** Checks that the testnets of earlier releases resume from their data folders. */
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { startTestnet } from '../library/library.ts'
 import {
   fieldsOf,

@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { RunnerTestCase } from 'vitest'
-import { root } from '#scripts/build/runCommand.mjs'
+import { root } from '#scripts/build/runCommand'
 import type { RunningServer } from '../../support/server.ts'
 import type { Tab } from './tab.ts'
 

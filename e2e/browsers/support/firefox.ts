@@ -3,7 +3,7 @@
  * build.
  */
 import { launch, type Browser } from 'puppeteer-core'
-import { browserProgram } from '#scripts/test/browserPrograms.mjs'
+import { browserProgram } from '#scripts/test/browserPrograms'
 import { scaleTimeout } from '../../support/wait.ts'
 import { COMMAND_MS, type BrowserDriver, type LaunchOptions } from './driver.ts'
 import { puppeteerTab } from './puppeteerTab.ts'

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { programFile } from '#scripts/build/testPrograms.mjs'
+import { programFile } from '#scripts/build/testPrograms'
 
 /** Returns the texts that the page must show if it makes the same runs as `quorumble check`. */
 export async function counterexampleInNode(protocol: string): Promise<string[]> {

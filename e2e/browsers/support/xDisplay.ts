@@ -2,7 +2,7 @@
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { promisify } from 'node:util'
-import { browserProgram } from '#scripts/test/browserPrograms.mjs'
+import { browserProgram } from '#scripts/test/browserPrograms'
 import { DOUBLE_CLICK_MS, type Key, type Point, type Size } from './driver.ts'
 
 /** The size and colour depth. The mouse starts in the middle, which must not be over a window. */

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { programFile } from '#scripts/build/testPrograms.mjs'
+import { programFile } from '#scripts/build/testPrograms'
 import type { NodeStatus } from '../../support/node.ts'
 import { waitFor } from '../../support/wait.ts'
 import { PUBLIC_NAME } from './host.ts'

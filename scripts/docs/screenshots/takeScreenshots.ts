@@ -24,8 +24,8 @@ import { captureClass } from './classScreenshots.ts'
 import { recordClassAnimation } from './classAnimation.ts'
 import { captureLab } from './labScreenshots.ts'
 import { manualPages } from '../manual.ts'
-import { parseFlags } from '../../build/parseFlags.mjs'
-import { root } from '../../build/runCommand.mjs'
+import { parseFlags } from '../../build/parseFlags.ts'
+import { root } from '../../build/runCommand.ts'
 
 const docsFolder = join(root, 'docs', 'screenshots')
 

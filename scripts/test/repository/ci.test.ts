@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { root } from '../../build/runCommand.mjs'
-import { SHARD_COUNT } from '../testPlan.mjs'
+import { root } from '../../build/runCommand.ts'
+import { SHARD_COUNT } from '../testPlan.ts'
 
 /** @param browsers the shell commands that the stub runs for `npm run test:browsers` */
 function runCi({ browsers = 'echo "3 passed, 0 failed"' }) {

@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { root } from '../../build/runCommand.mjs'
-import { componentCheckCommand } from '../staticChecks.mjs'
+import { root } from '../../build/runCommand.ts'
+import { componentCheckCommand } from '../staticChecks.ts'
 
 // With an unsuitable configuration, svelte-check reports success without having checked anything.
 it('finds a wrong prop, whichever way the component is imported', () => {

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import ts from 'typescript'
 import { describe, expect, it } from 'vitest'
 import { WORKER_DEPENDENCIES } from '../../../vite.config.ts'
-import { portableRelative } from '../../build/portablePath.mjs'
+import { portableRelative } from '../../build/portablePath.ts'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 const read = (path: string) => readFileSync(join(root, path), 'utf8')

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
-import { projectFiles } from '../projectFiles.mjs'
+import { projectFiles } from '../projectFiles.ts'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 const read = file => readFileSync(join(root, file), 'utf8')

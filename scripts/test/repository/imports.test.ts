@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { cruise, type ICruiseOptions, type ICruiseResult, type IForbiddenRuleType } from 'dependency-cruiser'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { portableRelative } from '../../build/portablePath.mjs'
+import { portableRelative } from '../../build/portablePath.ts'
 
 const rules = createRequire(import.meta.url)('../../../config/dependency-cruiser.cjs') as {
   forbidden: IForbiddenRuleType[]

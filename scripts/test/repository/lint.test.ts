@@ -9,7 +9,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import config from '../../../oxlint.config.js'
-import { toolCommand } from '../../build/runCommand.mjs'
+import { toolCommand } from '../../build/runCommand.ts'
 
 const CONFIG = fileURLToPath(new URL('../../../oxlint.config.js', import.meta.url))
 

@@ -10,7 +10,7 @@ import { LEVELS } from '#app/lab/levels/levels'
 import { EXERCISE_PART, LESSONS } from '#app/session/progress/outline'
 import { OBJECT_STORES } from '#platform/browser/idbSchema'
 import { keysOf } from '#platform/server/levelRows'
-import { projectFiles } from '../projectFiles.mjs'
+import { projectFiles } from '../projectFiles.ts'
 
 const REPOSITORY = fileURLToPath(new URL('../../..', import.meta.url))
 const SOURCE = projectFiles(REPOSITORY)

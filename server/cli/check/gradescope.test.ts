@@ -8,8 +8,8 @@ import { chmodSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { programFile } from '#scripts/build/testPrograms.mjs'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { programFile } from '#scripts/build/testPrograms'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { folderWith } from '../../testing/submissions.ts'
 
 const TASK = `format = 1\ntitle = "T"\nmodel = "crash"\nnodes = 3\ngoal = "value"\nattacks = ["crash"]\nruns = 30\ntask = "T"\nstarter = "//"

@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, unlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { findRoom } from '../../node/roomDiscovery.ts'
 import { EVENTUALLY, printedErrors, startCommand, testDisk } from '../../testing/fullDisk.ts'
 import { scratchFolder } from '../../testing/released.ts'

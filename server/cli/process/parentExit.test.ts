@@ -8,12 +8,12 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { root } from '#scripts/build/runCommand.mjs'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { root } from '#scripts/build/runCommand'
+import { scaledTimeout } from '#scripts/test/timeouts'
 
 const eventually = { timeout: scaledTimeout(90_000), interval: 50 }
 /** Prints its verdict after the watch has had a turn without the parent. */
-const PROGRAM = `import { hasParentExited, onParentExit } from '${new URL('parentExit.mjs', import.meta.url).href}'
+const PROGRAM = `import { hasParentExited, onParentExit } from '${new URL('parentExit.ts', import.meta.url).href}'
 const end = verdict => { console.log(verdict); process.exit() }
 onParentExit(() => end('stopped'))
 setInterval(() => hasParentExited() && setTimeout(end, 600, 'continued'), 50)

@@ -1,9 +1,9 @@
 /** Turns every way of asking a process to stop into one orderly shutdown and an exit code. */
 import type { EventEmitter } from 'node:events'
 import { queueOutput } from '#platform/server/redirectedOutput'
-import { hasParentExited, onParentExit, PARENT_EXIT_MESSAGE } from './parentExit.mjs'
+import { hasParentExited, onParentExit, PARENT_EXIT_MESSAGE } from './parentExit.ts'
 import { StartError } from '../startError.ts'
-import { exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from './stopSignals.mjs'
+import { exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from './stopSignals.ts'
 
 /**
  * Time allowed for the node to shut down and the store to close. After much longer, a process

@@ -5,7 +5,7 @@
  */
 import 'fake-indexeddb/auto'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { NO_SERVER } from './bootstrap.ts'
 import { AgentPrograms } from './node/agentPrograms.ts'
 import { TabNode } from './node/tabNode.svelte.ts'

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { sampleOf } from '#scripts/test/tier.mjs'
+import { sampleOf } from '#scripts/test/tier'
 import { toHex } from '../encoding/bytes.ts'
 import type { BlockEntry } from '../chain/blockTree.ts'
 import { decode, encode } from '../encoding/codec.ts'

@@ -8,7 +8,7 @@ import { NODE_PATIENCE_MS, watchWorker } from '#shared/workers/workerWatch'
 import type { WorkerMessage } from './messages.ts'
 import type { WorkerHandle, WorkerListener } from './remoteNode.ts'
 
-/** The bundled workers/library.worker.ts, which scripts/build/browserLibrary.mjs inserts. */
+/** The bundled workers/library.worker.ts, which scripts/build/browserLibrary.ts inserts. */
 declare const __LIBRARY_WORKER__: string
 
 const WORKER_BLOCKED: ApiFailure = {

@@ -7,7 +7,7 @@ import { APP_POLICY, APP_SANDBOX } from '#shared/apps/appSandbox'
 import { framedDocument } from './framedDocument.ts'
 import type { FrameFile } from './frameSettings.ts'
 
-/** The code of bridge.ts, which scripts/build/appFrame.mjs supplies. */
+/** The code of bridge.ts, which scripts/build/appFrame.ts supplies. */
 declare const __APP_BRIDGE__: string
 
 function waitForFile(): void {

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { startBareNode } from '../contract/harness/connectedStream.ts'
 import { topicName } from './protocols.ts'
 

@@ -2,7 +2,7 @@
 /** Tests which links carry gossip, with real sockets. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket as ServerWebSocket } from 'ws'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { createRelayNetwork } from '../server/relayNode.ts'
 import { createTabNetwork } from './tabNode.ts'
 

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import type { NetworkHandlers } from '#node/ports'
 import { createRelayNetwork } from '../server/relayNode.ts'
 import { ICE_SERVERS_MAX_AGE_MS } from './iceServerExchange.ts'

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import type { NetworkHandlers } from '#node/ports'
 import { createRelayNetwork } from '../server/relayNode.ts'
 import { createTabNetwork } from './tabNode.ts'

@@ -4,7 +4,7 @@
  * browsing: only the build's own list of files is ever written to the cache.
  */
 
-/** What the build tells the worker about itself (scripts/build/offlineWorker.mjs). */
+/** What the build tells the worker about itself (scripts/build/offlineWorker.ts). */
 export interface Build {
   id: string
   /** Maps each HTML file to the entry script that it names, which identifies its build. */

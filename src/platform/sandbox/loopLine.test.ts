@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { sampleOf } from '#scripts/test/tier.mjs'
+import { sampleOf } from '#scripts/test/tier'
 import { loopLineOf } from './loopLine.ts'
 import { openSandbox } from './quickjs.ts'
 

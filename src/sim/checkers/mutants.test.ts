@@ -2,7 +2,7 @@
  * Tests the checkers: each must detect its deliberate bugs, on a seed that passes without the bug.
  */
 import { describe, expect, it } from 'vitest'
-import { sampleOf } from '#scripts/test/tier.mjs'
+import { sampleOf } from '#scripts/test/tier'
 import { DEFAULT_CONFIG } from '#agent/config/config'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { planFaults } from '../faults/faultPlan.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { sampleOf } from '#scripts/test/tier.mjs'
+import { sampleOf } from '#scripts/test/tier'
 import { PIECE_MS, digestHorizonMs } from '#shared/lab/lab'
 import { parseLabLink } from '#shared/lab/labLink'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'

@@ -13,7 +13,7 @@ interface IndexedBlock {
 }
 
 export class FinalIndex {
-  readonly limits: number
+  readonly limits: typeof LIMITS
   readonly #byId = new Map<string, IndexedBlock>()
   /** Oldest first. */
   readonly #blocks: IndexedBlock[] = []

@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto'
 import { webSockets } from '@libp2p/websockets'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { createNode } from '../createNode.ts'
 import { COMPRESSED_GOSSIP_PROTOCOL, topicName } from '../protocols.ts'
 

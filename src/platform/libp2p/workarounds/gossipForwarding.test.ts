@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto'
 import { TopicValidatorResult } from '@libp2p/gossipsub'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { scaledTimeout } from '#scripts/test/timeouts.mjs'
+import { scaledTimeout } from '#scripts/test/timeouts'
 import { startBareNode } from '../../contract/harness/connectedStream.ts'
 import { MIN_SHARING_STREAMS } from '../batchEncoder.ts'
 import type { NodeParts } from '../createNode.ts'

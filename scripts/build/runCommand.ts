@@ -1,0 +1,135 @@
+/** Runs the repository's tools and reports their results. */
+import { spawn } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { AS_TREE, signalTree } from './processTree.ts'
+
+/** The repository root. */
+export const root = fileURLToPath(new URL('../..', import.meta.url))
+
+/** How long a command has to exit after SIGTERM before it receives SIGKILL. */
+const GRACE_MS = 5_000
+
+const require = createRequire(import.meta.url)
+
+/**
+ * Returns the command that runs a package's executable with the current Node binary, without a
+ * shell or npx.
+ * @param pkg the name of the package
+ * @param program the name of the executable, if it differs from the package name
+ */
+export function toolCommand(pkg: string, program: string = pkg): string[] {
+  const folder = require.resolve
+    .paths(pkg)
+    ?.map(path => join(path, pkg))
+    .find(path => readManifest(path) !== null)
+  if (!folder) throw new Error(`The package "${pkg}" is not installed. Run "npm install".`)
+  const { bin } = readManifest(folder) as { bin: string | Record<string, string> }
+  const file = typeof bin === 'string' ? bin : bin[program]
+  if (!file) throw new Error(`The package "${pkg}" has no program "${program}".`)
+  return [process.execPath, join(folder, file)]
+}
+
+function readManifest(folder: string): unknown {
+  try {
+    return JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as unknown
+  } catch {
+    return null
+  }
+}
+
+export type CommandResult = {
+  ok: boolean
+  seconds: number
+  timedOut: boolean
+  /** Stdout and stderr combined. */
+  output: string
+}
+
+/**
+ * Runs a command in the repository root, and kills it and its descendants if it times out.
+ * @param options `live` streams
+ * the output, which suits a command that runs alone
+ */
+export function runCommand(
+  command: string[],
+  { timeoutMs, env = {}, live = false }: { timeoutMs: number; env?: Record<string, string>; live?: boolean }
+): Promise<CommandResult> {
+  const [file = '', ...args] = command
+  const started = performance.now()
+  // Tools turn colours off when they write to a pipe, so force them on for a terminal.
+  const colours = process.stdout.isTTY && !process.env.NO_COLOR ? { FORCE_COLOR: '1' } : {}
+  return new Promise(resolve => {
+    const child = spawn(file, args, {
+      cwd: root,
+      env: { ...process.env, ...colours, ...env },
+      stdio: ['ignore', 'pipe', 'pipe'],
+      ...AS_TREE
+    })
+    const printed: Buffer[] = []
+    const onOutput = (chunk: Buffer) => {
+      printed.push(chunk)
+      if (live) process.stdout.write(chunk)
+    }
+    child.stdout.on('data', onOutput)
+    child.stderr.on('data', onOutput)
+    let timedOut = false
+    let graceTimer: NodeJS.Timeout | undefined
+    const timeoutTimer = setTimeout(() => {
+      timedOut = true
+      signalTree(child, 'SIGTERM')
+      graceTimer = setTimeout(() => signalTree(child, 'SIGKILL'), GRACE_MS)
+    }, timeoutMs)
+    const interrupt = () => {
+      signalTree(child, 'SIGTERM')
+      process.exit(130)
+    }
+    process.once('SIGINT', interrupt)
+    process.once('SIGTERM', interrupt)
+    const settle = (ok: boolean) => {
+      clearTimeout(timeoutTimer)
+      clearTimeout(graceTimer)
+      process.off('SIGINT', interrupt)
+      process.off('SIGTERM', interrupt)
+      resolve({
+        ok,
+        seconds: (performance.now() - started) / 1000,
+        timedOut,
+        output: Buffer.concat(printed).toString()
+      })
+    }
+    child.once('error', error => {
+      onOutput(Buffer.from(`${error.message}\n`))
+      settle(false)
+    })
+    child.once('exit', code => {
+      // Kill any leftover processes, so that they cannot disturb the next command.
+      signalTree(child, 'SIGKILL')
+      const end = () => settle(code === 0 && !timedOut)
+      // A process that has left the group could keep the pipes open indefinitely.
+      clearTimeout(graceTimer)
+      graceTimer = setTimeout(end, GRACE_MS)
+      child.once('close', end)
+    })
+  })
+}
+
+/**
+ * Runs jobs from a shared queue until it is empty. Calling it N times with the same array runs N
+ * jobs concurrently.
+ */
+export async function drainJobs(jobs: (() => Promise<void>)[]) {
+  for (let job = jobs.shift(); job !== undefined; job = jobs.shift()) await job()
+}
+
+/** Prints one line per result, with its name, outcome, duration and remark. */
+export function printTable(results: { name: string; ok: boolean; seconds: number; remark?: string }[]) {
+  const width = Math.max(...results.map(result => result.name.length))
+  for (const { name, ok, seconds, remark } of results) {
+    console.log(
+      `  ${name.padEnd(width)}  ${ok ? 'ok  ' : 'FAIL'}  ${seconds.toFixed(1).padStart(7)} s${remark ? `  ${remark}` : ''}`
+    )
+  }
+}
