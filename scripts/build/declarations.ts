@@ -9,7 +9,7 @@ import { packageImportPath } from './packageImports.ts'
 import { portableRelative } from './portablePath.ts'
 
 const PACKAGE_IMPORT = /(?<=(?:from |import\()['"])#[^'"]+/g
-const RELATIVE_IMPORT = /(from |import\()(['"])(\.{1,2}\/[^'"]+)\2/g
+const RELATIVE_IMPORT = /(from |import\()(['"])(\.{1,2}\/[^'"]+)\.ts\2/g
 
 export type Module = {
   /** The file's declarations. */
@@ -44,7 +44,7 @@ export function writeDeclarations(entries: readonly string[], folder: string, ta
       throw new Error(
         `A public type uses ${name} from "${path}" in ${file}. Users of the package may not have its types.`
       )
-    keep(`${join(dirname(file), path)}.ts`, name)
+    keep(join(dirname(file), path), name)
   }
 
   /** Keeps whatever the file declares, imports or exports under this name. */
@@ -92,7 +92,7 @@ export function writeDeclarations(entries: readonly string[], folder: string, ta
       parts.unshift('/// <reference lib="esnext.disposable" />')
     const outputPath = join(target, relative(folder, file)).replace(/\.ts$/, '.d.ts')
     mkdirSync(dirname(outputPath), { recursive: true })
-    // Node's module resolution requires file extensions in import paths.
+    // A declaration file stands for the JavaScript file of its name.
     writeFileSync(outputPath, [...parts, 'export {};\n'].join('\n').replace(RELATIVE_IMPORT, '$1$2$3.js$2'))
   }
 }
@@ -104,7 +104,7 @@ function withRelativeImports(text: string, file: string, root: string) {
   return text.replace(PACKAGE_IMPORT, specifier => {
     const target = packageImportPath(specifier)
     if (target === null) return specifier
-    const path = portableRelative(dirname(file), join(root, target)).replace(/\.ts$/, '')
+    const path = portableRelative(dirname(file), join(root, target))
     return path.startsWith('.') ? path : `./${path}`
   })
 }

@@ -129,7 +129,7 @@ export class ConstantReader {
 
   #recordImport(statement: ts.ImportDeclaration, file: string, scope: Scope): void {
     const from = (statement.moduleSpecifier as ts.StringLiteral).text
-    const target = from.startsWith('.') ? posix.join(posix.dirname(file), `${from}.ts`) : packageImportPath(from)
+    const target = from.startsWith('.') ? posix.join(posix.dirname(file), from) : packageImportPath(from)
     const names = statement.importClause?.namedBindings
     if (target === null || !this.#exists(target) || names === undefined || !ts.isNamedImports(names)) return
     for (const { name, propertyName } of names.elements)
