@@ -4,7 +4,7 @@ import { ConstantReader } from './constantReader.ts'
 const FILES: Record<string, string> = {
   'a/one.ts': `
 /** Opening words of the file. */
-import { BASE as START, type Kind } from './two'
+import { BASE as START, type Kind } from './two.ts'
 import { join } from 'node:path'
 
 /** Twice the base. */
