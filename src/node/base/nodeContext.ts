@@ -18,8 +18,8 @@ import type { MessageOf } from '#core/encoding/wire'
 import type { Features } from '#core/state/version'
 import { AwakeClock } from '../awakeClock.ts'
 import type { CoreEvent, Effect, RequestName, SharedEffect } from './messages.ts'
-import { Outbox } from './outbox.ts'
-import type { SentRequest } from './outbox.ts'
+import { EffectQueue } from './effectQueue.ts'
+import type { SentRequest } from './effectQueue.ts'
 import { PeerBook } from './peerBook.ts'
 import { QuorumTimestamp } from './quorumTimestamp.ts'
 import { RoomClock } from './roomClock.ts'
@@ -61,7 +61,7 @@ interface PendingRequest extends SentRequest {
   from: number
 }
 
-export class NodeContext extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> {
+export class NodeContext extends EffectQueue<Exclude<Effect, SharedEffect>, PendingRequest> {
   readonly rules: ChainRules
   readonly signer: Signer
   readonly tree: BlockTree

@@ -7,8 +7,8 @@ import type { Result } from '#core/result'
 import type { Genesis } from '#core/schema'
 import type { MessageOf } from '#core/encoding/wire'
 import type { ReplyName, ReplyTo, RequestName, SharedEffect } from '../base/messages.ts'
-import { Outbox } from '../base/outbox.ts'
-import type { SentRequest } from '../base/outbox.ts'
+import { EffectQueue } from '../base/effectQueue.ts'
+import type { SentRequest } from '../base/effectQueue.ts'
 import { historiesCanConflict } from '../network/historyConflicts.ts'
 import { PeerBook } from '../base/peerBook.ts'
 import type { PeerId } from '../ports.ts'
@@ -19,7 +19,7 @@ interface PendingRequest extends SentRequest {
   take(answer: Result<MessageOf<ReplyName>['value']>): void
 }
 
-export class LightContext extends Outbox<Exclude<LightEffect, SharedEffect>, PendingRequest> {
+export class LightContext extends EffectQueue<Exclude<LightEffect, SharedEffect>, PendingRequest> {
   readonly genesis: Genesis
   readonly signer: Signer
   readonly network: LightNetwork

@@ -362,8 +362,8 @@ class FacadeChannel extends FacadeTarget {
   /** Forwarded bytes that have not left the page yet. */
   #unsentBytes = 0
   /** Data passed to `send` that has not been flushed yet. */
-  #outbox: Uint8Array<ArrayBuffer>[] = []
-  #outboxBytes = 0
+  #queued: Uint8Array<ArrayBuffer>[] = []
+  #queuedBytes = 0
 
   constructor(client: RtcClient, name: ChannelName, label: string) {
     super()
@@ -390,7 +390,7 @@ class FacadeChannel extends FacadeTarget {
   }
 
   get bufferedAmount(): number {
-    return this.#outboxBytes + (this.#real ? this.#real.bufferedAmount : this.#unsentBytes)
+    return this.#queuedBytes + (this.#real ? this.#real.bufferedAmount : this.#unsentBytes)
   }
 
   /**
@@ -407,17 +407,17 @@ class FacadeChannel extends FacadeTarget {
       data instanceof ArrayBuffer ? new Uint8Array(data) : new Uint8Array(data.buffer, data.byteOffset, data.byteLength)
     if (!this.#real && this.bufferedAmount + bytes.length > MAX_FORWARD_BUFFER_BYTES)
       throw new DOMException('the buffer for data forwarded to the page is full', 'OperationError')
-    if (this.#outboxBytes + bytes.length > MAX_COALESCED_BYTES) this.#flush()
-    if (this.#outbox.length === 0) queueMicrotask(() => this.#flush())
-    this.#outbox.push(bytes)
-    this.#outboxBytes += bytes.length
+    if (this.#queuedBytes + bytes.length > MAX_COALESCED_BYTES) this.#flush()
+    if (this.#queued.length === 0) queueMicrotask(() => this.#flush())
+    this.#queued.push(bytes)
+    this.#queuedBytes += bytes.length
   }
 
   #flush(): void {
-    if (this.#outbox.length === 0) return
-    const bytes = concat(...this.#outbox)
-    this.#outbox = []
-    this.#outboxBytes = 0
+    if (this.#queued.length === 0) return
+    const bytes = concat(...this.#queued)
+    this.#queued = []
+    this.#queuedBytes = 0
     if (!this.#real) {
       this.#unsentBytes += bytes.length
       return this.#client.post({ op: 'send', channel: this.name, data: bytes.buffer }, [bytes.buffer])

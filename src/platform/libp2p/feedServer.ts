@@ -59,7 +59,7 @@ export class FeedServer {
   readonly #followers = new Map<PeerId, Follower>()
   readonly #newest = new Map<Feed, Broadcast>()
   /** The frames that wait for their follower's turn in the fan-out. */
-  readonly #outboxes = new Map<Follower, Uint8Array[]>()
+  readonly #sendQueues = new Map<Follower, Uint8Array[]>()
   #isFanningOut = false
   #audience = 1
   #status: { key: string; serving: Uint8Array; notServing: Uint8Array } | null = null
@@ -111,7 +111,7 @@ export class FeedServer {
 
   stop(): void {
     this.#followers.clear()
-    this.#outboxes.clear()
+    this.#sendQueues.clear()
     this.#links = null
   }
 
@@ -228,9 +228,9 @@ export class FeedServer {
 
   #enqueue(follower: Follower, frame: Uint8Array): void {
     follower.ticksSinceWrite = 0
-    const outbox = this.#outboxes.get(follower)
-    if (outbox === undefined) this.#outboxes.set(follower, [frame])
-    else outbox.push(frame)
+    const queue = this.#sendQueues.get(follower)
+    if (queue === undefined) this.#sendQueues.set(follower, [frame])
+    else queue.push(frame)
     if (!this.#isFanningOut) afterThisTask(() => this.#fanOut())
     this.#isFanningOut = true
   }
@@ -242,16 +242,16 @@ export class FeedServer {
   #fanOut(): void {
     let writes = 0
     let bytesWritten = 0
-    for (const [follower, frames] of this.#outboxes) {
+    for (const [follower, frames] of this.#sendQueues) {
       if (writes++ >= FAN_OUT_WRITES_PER_TASK || bytesWritten >= FAN_OUT_BYTES_PER_TASK) break
-      this.#outboxes.delete(follower)
+      this.#sendQueues.delete(follower)
       const bytes = frames.length === 1 ? frames[0]! : concat(...frames)
       bytesWritten += bytes.length
       if (follower.stream.writeBufferLength > MAX_FEED_BACKLOG_BYTES)
         this.#drop(follower, 'the follower reads too slowly')
       else trySend(follower.stream, bytes)
     }
-    this.#isFanningOut = this.#outboxes.size > 0
+    this.#isFanningOut = this.#sendQueues.size > 0
     if (this.#isFanningOut) afterThisTask(() => this.#fanOut())
   }
 
@@ -263,7 +263,7 @@ export class FeedServer {
 
   #forget(follower: Follower): void {
     this.#followers.delete(follower.peer)
-    this.#outboxes.delete(follower)
+    this.#sendQueues.delete(follower)
     if (follower.link !== null) this.#links = null
   }
 }

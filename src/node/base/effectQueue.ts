@@ -16,7 +16,7 @@ export interface SentRequest {
  * `Own` is the type of the effects specific to one kind of node. `Request` is the data that it
  * stores for each pending request.
  */
-export class Outbox<Own, Request extends SentRequest> {
+export class EffectQueue<Own, Request extends SentRequest> {
   readonly #requests = new Map<number, Request>()
   #nextRequest = 1
   /**
