@@ -7,14 +7,14 @@
   import type { StudentClient } from '../student/studentClient.svelte.ts'
   import HandInForm from './HandInForm.svelte'
   import { MatchLine } from './matchLine.ts'
-  import { rankedRounds } from './rankedRounds.ts'
+  import { finishedRounds } from './finishedRounds.ts'
 
   /** The match in a student's class panel. The place waits for a press, so that it does not spoil the podium. */
   let { board, match, client }: { board: ClassBoard; match: MatchView; client: StudentClient } = $props()
   const { router } = useApp()
   const text = classMatchText.student
   const line = new MatchLine('student', () => studentLink.token())
-  const ranked = $derived(rankedRounds(match))
+  const ranked = $derived(finishedRounds(match))
   /** A replay is large, so it stays with the round and the screen on which it was opened. */
   const place = $derived(`${ranked} ${router.route.screen}`)
   let openedAt = $state<string | null>(null)

@@ -6,7 +6,7 @@
   import EntryTable from './EntryTable.svelte'
   import { MatchLine } from './matchLine.ts'
   import { MatchReferee, MIN_FIELD } from './matchReferee.svelte.ts'
-  import { rankedRounds } from './rankedRounds.ts'
+  import { finishedRounds } from './finishedRounds.ts'
   import TeacherFiles from './TeacherFiles.svelte'
   import TeacherRanking from './TeacherRanking.svelte'
 
@@ -79,7 +79,7 @@
   <TeacherFiles {line} entries={referee.list.entries} />
   <EntryTable {board} entries={referee.list.entries} onwithdraw={entry => sendCommand({ kind: 'withdraw', entry })} />
 {/if}
-{#if rankedRounds(match) > 0}<TeacherRanking {line} {board} round={rankedRounds(match)} />{/if}
+{#if finishedRounds(match) > 0}<TeacherRanking {line} {board} round={finishedRounds(match)} />{/if}
 
 <style>
   progress {
