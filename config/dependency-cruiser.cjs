@@ -64,11 +64,8 @@ const SHARED_TYPES = [
 const CAST = '^src/shared/social/(bots|faces)[.]ts$'
 /** The index of a list of agents, which the page and the node share. */
 const AGENT_LOOKUP = '^src/shared/views/agentLookup[.]ts$'
-/** The schemas of a class's messages, which the page and the host share, and their library. */
-const CLASS_SCHEMAS = [
-  '^src/shared/(parse|apps/apps|contest/contest|classroom/(class(Call|Code|Requests|Questions|Frames|Match)|halfActions|pastClass|questionParts|typedNames))[.]ts$',
-  ...npm('valibot/')
-]
+/** The rules and messages of a class, which the page and the host share, and the library of their schemas. */
+const CLASSROOM = ['^src/shared/classroom/', '^src/shared/(parse|apps/apps|contest/contest)[.]ts$', ...npm('valibot/')]
 /** The lab's requests, replies and link format, which the page and the simulator share. */
 const LAB = '^src/shared/lab/'
 /**
@@ -276,9 +273,9 @@ module.exports = {
     ),
     ...layer(
       'class-host',
-      'The host of a class may import only the node, agent, core, the bots, the class schemas and shared types.',
+      'The host of a class may import only the node, agent, core, the bots, the shared code of a class and shared types.',
       { path: '^src/classHost/' },
-      { to: ['^src/(classHost|node|agent|core)/', CAST, AGENT_LOOKUP, ...CLASS_SCHEMAS], types: SHARED_TYPES }
+      { to: ['^src/(classHost|node|agent|core)/', CAST, AGENT_LOOKUP, ...CLASSROOM], types: SHARED_TYPES }
     ),
     ...folderOrder('src/classHost', ['.', 'runtime']),
     ...folderOrder('src/node', NODE_FOLDERS),
@@ -439,7 +436,7 @@ module.exports = {
           '^src/agent/config/',
           SCRIPT_VIEW,
           TASTE_MAP,
-          '^src/core/(bisect|classroom/(hall|halves|joinCode|readiness|uniqueName)|limits|text/[a-zA-Z]+|memeFormat/memeText|opinions/personalities|encoding/pastedText)[.]ts$',
+          '^src/core/(bisect|limits|text/[a-zA-Z]+|memeFormat/memeText|opinions/personalities|encoding/pastedText)[.]ts$',
           ...npm('svelte/', 'comlink/', 'qr/', 'valibot/', 'virtua/', '@codemirror/', '@lezer/'),
           // The readers of users' files.
           ...npm('@zip.js/zip.js/', 'entities/', 'image-size/', 'numfmt/', 'saxen/'),

@@ -84,7 +84,7 @@ export const FEATURES: Record<string, Feature> = {
     specs: ['classApps', 'classOwnApps', 'classAppKeepsRunning', 'appTrial', 'appFromVite', 'appsInRoom']
   },
   class: {
-    sources: ['src/app/class/', 'src/core/classroom/', 'src/classHost/', 'src/tab/classroom/', 'server/classroom/'],
+    sources: ['src/app/class/', 'src/classHost/', 'src/tab/classroom/', 'server/classroom/'],
     specs: [
       'classLesson',
       'classSlips',

@@ -1,7 +1,7 @@
 /** Who gets typed names from the class. e2e/classPrivacy.spec.ts searches the chain and the logs of real pages too. */
 import { beforeEach, expect, it } from 'vitest'
 import { CREDENTIAL_HEADER } from '#shared/apps/apps'
-import { MAX_LISTED_STUDENTS } from '#core/classroom/hall'
+import { MAX_LISTED_STUDENTS } from '#shared/classroom/hall'
 import { serveClass, textOfFolder } from '../testing/servedClass.ts'
 
 let room, ada, ben

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts'
 import { toHex } from '#core/encoding/bytes'
-import { classMessageHash } from '#core/classroom/classSigning'
+import { classMessageHash } from '#classHost/classSigning'
 import { verifyZip215 } from '#core/crypto/ed25519'
 import { signerAt } from '#core/testing/network'
 import { MAX_STUDENTS } from '#classHost/roster'

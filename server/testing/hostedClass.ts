@@ -2,7 +2,7 @@
 import { parseClassMessage } from '#shared/classroom/classCall'
 import type { ClassCall, ClassUpdate } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
-import { classMessageHash } from '#core/classroom/classSigning'
+import { classMessageHash } from '#classHost/classSigning'
 import { toHex } from '#core/encoding/bytes'
 import type { Result } from '#core/result'
 import { signerAt } from '#core/testing/network'

@@ -4,7 +4,7 @@
  */
 import type { ClassBoard, ClassStudent, PartitionSide } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
-import { headcountOf, MAX_LISTED_STUDENTS } from '#core/classroom/hall'
+import { headcountOf, MAX_LISTED_STUDENTS } from '#shared/classroom/hall'
 
 /** The number of the latest arrivals that the join screen shows, which fill a few rows on a phone. */
 const SHOWN_ARRIVALS = 11

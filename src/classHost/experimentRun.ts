@@ -13,9 +13,9 @@ import type {
   Verdict
 } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
-import { SIDES } from '#core/classroom/halves'
-import type { Side } from '#core/classroom/halves'
-import type { Obstacle } from '#core/classroom/readiness'
+import { SIDES } from '#shared/classroom/halves'
+import type { Side } from '#shared/classroom/halves'
+import type { Obstacle } from '#shared/classroom/readiness'
 import { isQuorum, quorumWeight } from '#core/state/worldState'
 import type { AcceptedCheckpoint } from '#node/chain/checkpointState'
 import type { VerifiedBlock, Weights } from '#node/views/finalityView'

@@ -8,8 +8,8 @@
  */
 import type { ClassBlock, PartitionSide, StudentReport } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
-import { SIDES, smallerHalf } from '#core/classroom/halves'
-import type { Side } from '#core/classroom/halves'
+import { SIDES, smallerHalf } from '#shared/classroom/halves'
+import type { Side } from '#shared/classroom/halves'
 import { certificateChecks, inspectCertificate } from '#core/consensus/certificates'
 import { verifyZip215 } from '#core/crypto/ed25519'
 import { blockHash } from '#core/crypto/signing'

@@ -1,5 +1,5 @@
 /** The name that a student has typed, as the class lists it. It never reaches the chain or an outsider. */
-import { namesakeKey, namesakeKeysOf } from '#core/classroom/uniqueName'
+import { namesakeKey, namesakeKeysOf } from './uniqueName.ts'
 
 export interface TypedName {
   /** Unique within the class, whatever its case, so a second Anna has "Anna 2". */

@@ -4,8 +4,8 @@ import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
 import { leadingItems, MAX_HALF_ACTIONS, MAX_HALF_ACTIONS_LENGTH } from '#shared/classroom/halfActions'
 import type { ActionReport, HalfAction } from '#shared/classroom/halfActions'
 import type { Hex } from '#shared/hex'
-import { SIDES } from '#core/classroom/halves'
-import type { Side } from '#core/classroom/halves'
+import { SIDES } from '#shared/classroom/halves'
+import type { Side } from '#shared/classroom/halves'
 
 interface Half {
   side: Side

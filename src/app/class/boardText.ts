@@ -4,7 +4,7 @@
  */
 import type { ClassBoard, ClassStudent, Experiment, Outcome } from '#shared/classroom/classroom'
 import { partsOf } from '#shared/classroom/questionParts'
-import { headcountOf } from '#core/classroom/hall'
+import { headcountOf } from '#shared/classroom/hall'
 import { classText as c } from '../i18n/class/classroom.ts'
 import { hallText } from '../i18n/class/hall.ts'
 import { rosterText } from '../i18n/class/roster.ts'

@@ -1,7 +1,7 @@
 /** The state of a class in words, and what it needs next. The teacher's screen and the projector both use it. */
 import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
-import { headcountOf } from '#core/classroom/hall'
-import { readinessOf } from '#core/classroom/readiness'
+import { headcountOf } from '#shared/classroom/hall'
+import { readinessOf } from '#shared/classroom/readiness'
 import { classText as c } from '../i18n/class/classroom.ts'
 import { hallText } from '../i18n/class/hall.ts'
 import { presentStudents } from './presentStudents.ts'

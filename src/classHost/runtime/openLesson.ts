@@ -3,7 +3,7 @@ import type { ClassBoard, ClassUpdate, SignedPayload } from '#shared/classroom/c
 import { withTypedNames } from '#shared/classroom/typedNames'
 import type { NameOf } from '#shared/classroom/typedNames'
 import type { Hex } from '#shared/hex'
-import { classMessageHash } from '#core/classroom/classSigning'
+import { classMessageHash } from '../classSigning.ts'
 import { toHex } from '#core/encoding/bytes'
 import { BoardExcerpts } from '../boardExcerpts.ts'
 import type { ClassState } from '../classState.ts'

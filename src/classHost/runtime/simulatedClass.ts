@@ -2,8 +2,8 @@
  * The rules for a class's simulated students: how many there may be, when one volunteers to
  * equivocate, and when they leave. The host's `SimulatedNodes` runs their nodes.
  */
-import { keepsSeat, VOLUNTEER_BLOCKS } from '#core/classroom/hall'
-import { needsVolunteer } from '#core/classroom/readiness'
+import { keepsSeat, VOLUNTEER_BLOCKS } from '#shared/classroom/hall'
+import { needsVolunteer } from '#shared/classroom/readiness'
 import type { ClassBoard, ClassStudent, TeacherCommand } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
 import type { SimulationView } from '#shared/classroom/simulatedStudents'

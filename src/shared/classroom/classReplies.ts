@@ -3,8 +3,8 @@
  * that some saved classes lack must be optional.
  */
 import * as v from 'valibot'
-import type { Headcount } from '#core/classroom/hall'
-import type { Obstacle } from '#core/classroom/readiness'
+import type { Headcount } from './hall.ts'
+import type { Obstacle } from './readiness.ts'
 import type { ShownApp } from '../apps/apps.ts'
 import type { Campaign, Candidate, Favourite } from './campaign.ts'
 import type { AddressChoice, AddressKind, ClassAddress } from './classAddress.ts'

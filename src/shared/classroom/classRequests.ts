@@ -3,7 +3,7 @@
  * message, and the class then decides whether it can be carried out. Unknown fields are dropped.
  */
 import * as v from 'valibot'
-import type { ExperimentName } from '#core/classroom/readiness'
+import type { ExperimentName } from './readiness.ts'
 import { MAX_APP_ERROR_LENGTH, MAX_APP_PENDING_ACTIONS } from '../apps/apps.ts'
 import { AppId } from '../apps/appSchemas.ts'
 import { Finite, hexOf, Integer, oneOf, RequestId } from '../parse.ts'

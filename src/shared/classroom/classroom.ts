@@ -3,8 +3,8 @@
  * board), and classCall.ts the pages' requests. None of this is part of consensus.
  * When the teacher orders a network fault, each tab applies the fault in its own network layer.
  */
-import type { Headcount } from '#core/classroom/hall'
-import type { ExperimentName, Obstacle } from '#core/classroom/readiness'
+import type { Headcount } from './hall.ts'
+import type { ExperimentName, Obstacle } from './readiness.ts'
 import type { AppErrors, ShownApp } from '../apps/apps.ts'
 import type { Campaign } from './campaign.ts'
 import type { ClassAddress } from './classAddress.ts'
@@ -14,7 +14,7 @@ import type { Hex } from '../hex.ts'
 import type { SimulationView } from './simulatedStudents.ts'
 
 export type { Campaign, Candidate, Favourite } from './campaign.ts'
-export type { ExperimentName } from '#core/classroom/readiness'
+export type { ExperimentName } from './readiness.ts'
 export type { ClassCall, ClassReply } from './classCall.ts'
 export type {
   NetworkCommand,

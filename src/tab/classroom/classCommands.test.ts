@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
-import { classMessageHash } from '#core/classroom/classSigning'
+import { classMessageHash } from '#classHost/classSigning'
 import { signerAt } from '#core/testing/network'
 import { peerIdOfPublicKey } from '#node/peerIds'
 import { handleClassRequest, signForClass } from './classCommands.ts'

@@ -10,7 +10,7 @@
   import { useApp } from '#app/session/appContext'
   import { t } from '#app/i18n'
   import { studentText as s } from '#app/i18n/class/student'
-  import { headcountOf } from '#core/classroom/hall'
+  import { headcountOf } from '#shared/classroom/hall'
   import { allowAwakeVideoOnTap } from '#app/ui/awakeVideo'
   import { useOtherParts } from '../../room/otherParts.ts'
   import { expectsClass } from '../../session/openClass.svelte.ts'

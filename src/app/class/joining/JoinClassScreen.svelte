@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ClassBoard } from '#shared/classroom/classroom'
-  import { headcountOf } from '#core/classroom/hall'
+  import { headcountOf } from '#shared/classroom/hall'
   import { hallText } from '#app/i18n/class/hall'
   import { studentText as s } from '#app/i18n/class/student'
   import Avatar from '#app/ui/avatars/Avatar.svelte'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ClassBoard } from '#shared/classroom/classroom'
-  import { MAX_LISTED_STUDENTS } from '#core/classroom/hall'
+  import { MAX_LISTED_STUDENTS } from '#shared/classroom/hall'
   import { hallText } from '#app/i18n/class/hall'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { avatarAt } from '#app/session/avatars/avatars'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ClassQuestion } from '#shared/classroom/classroom'
-  import { MAX_LISTED_STUDENTS } from '#core/classroom/hall'
+  import { MAX_LISTED_STUDENTS } from '#shared/classroom/hall'
   import { classText as c } from '#app/i18n/class/classroom'
   import { hallText } from '#app/i18n/class/hall'
   import { letterOf } from './letterOf.ts'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ClassBoard, ClassStudent, Experiment } from '#shared/classroom/classroom'
-  import { isHall } from '#core/classroom/hall'
+  import { isHall } from '#shared/classroom/hall'
   import { classText as c } from '#app/i18n/class/classroom'
   import { hallText } from '#app/i18n/class/hall'
   import { studentText as s } from '#app/i18n/class/student'

@@ -1,7 +1,7 @@
 /** What the class means for this page's student. It lasts while the node runs, wherever the class panel is shown. */
 import { onDestroy, tick, untrack } from 'svelte'
-import { keepsSeat, VOLUNTEER_BLOCKS } from '#core/classroom/hall'
-import { needsVolunteer } from '#core/classroom/readiness'
+import { keepsSeat, VOLUNTEER_BLOCKS } from '#shared/classroom/hall'
+import { needsVolunteer } from '#shared/classroom/readiness'
 import { serverLinkText } from '#app/i18n/class/serverLink'
 import { studentText } from '#app/i18n/class/student'
 import { browserStorage } from '#app/session/browserStorage'

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ClassBoard, ExperimentName } from '#shared/classroom/classroom'
   import type { Hex } from '#shared/hex'
-  import { readinessOf } from '#core/classroom/readiness'
+  import { readinessOf } from '#shared/classroom/readiness'
   import { classText as c } from '#app/i18n/class/classroom'
   import type { SendCommand } from '../classClient.svelte.ts'
   import PartitionEditor from './PartitionEditor.svelte'

@@ -3,7 +3,7 @@
   import type { Snippet } from 'svelte'
   import type { ClassBoard, ExperimentName, OwnQuestion, PreparedList } from '#shared/classroom/classroom'
   import { partsOf } from '#shared/classroom/questionParts'
-  import { needsVolunteer } from '#core/classroom/readiness'
+  import { needsVolunteer } from '#shared/classroom/readiness'
   import { classText as c } from '#app/i18n/class/classroom'
   import { questionText as q } from '#app/i18n/class/questions'
   import { simulatedText } from '#app/i18n/class/simulatedStudents'

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ClassBoard } from '#shared/classroom/classroom'
-  import type { Unready } from '#core/classroom/readiness'
+  import type { Unready } from '#shared/classroom/readiness'
   import { classText as c } from '#app/i18n/class/classroom'
   import { simulatedText } from '#app/i18n/class/simulatedStudents'
   import { lockedCount } from '../classStatus.ts'

@@ -1,7 +1,7 @@
 /** Stores the halves that the teacher has arranged by hand, so that they survive a reload of this tab. */
 import * as v from 'valibot'
 import { parse } from '#shared/parse'
-import { SIDES } from '#core/classroom/halves'
+import { SIDES } from '#shared/classroom/halves'
 import { browserStorage, loadJson, saveJson } from '#app/session/browserStorage'
 import type { Plan } from './plannedHalves.ts'
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { SIDES } from '#core/classroom/halves'
+import { SIDES } from '#shared/classroom/halves'
 import { evenHalves, membersOf, votesOf, withNewcomers, withSuccessors } from './plannedHalves.ts'
 
 /** Each student's key is one letter. */

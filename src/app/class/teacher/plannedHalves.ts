@@ -1,9 +1,9 @@
 /** Keeps the planned halves of a split up to date while students join, fall asleep and gain votes. */
 import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
-import { SIDES, smallerHalf, weighHalves } from '#core/classroom/halves'
-import type { HalfSize, Side } from '#core/classroom/halves'
-import { weightOf } from '#core/classroom/readiness'
+import { SIDES, smallerHalf, weighHalves } from '#shared/classroom/halves'
+import type { HalfSize, Side } from '#shared/classroom/halves'
+import { weightOf } from '#shared/classroom/readiness'
 
 type Student = Pick<ClassStudent, 'publicKey' | 'votes' | 'weight'>
 type Room = Pick<ClassBoard, 'needed' | 'serverVotes'>

@@ -1,6 +1,6 @@
 /** Works out from the board how far the simulated students are on their way to voting. */
 import type { ClassBoard } from '#shared/classroom/classroom'
-import { MIN_VOTING_STUDENTS } from '#core/classroom/readiness'
+import { MIN_VOTING_STUDENTS } from '#shared/classroom/readiness'
 
 export interface SimulatedProgress {
   count: number

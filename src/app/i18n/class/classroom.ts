@@ -6,7 +6,7 @@ import type {
   InconclusiveReason,
   PartitionSide
 } from '#shared/classroom/classroom'
-import type { Obstacle } from '#core/classroom/readiness'
+import type { Obstacle } from '#shared/classroom/readiness'
 import { plural } from '../en.ts'
 import { isolate } from '#core/text/direction'
 

@@ -1,4 +1,4 @@
-import { comparisonKey } from '../text/displayName.ts'
+import { comparisonKey } from '#core/text/displayName'
 
 /** Hands out names that look different from each other, so two Annas become "Anna" and "Anna 2". */
 export class UniqueNames {
