@@ -212,13 +212,18 @@ export interface StoredStateHeader {
 export interface FinalPointer {
   height: number
   hash: string
-  /**
-   * The hex-encoded transaction of a recovery checkpoint that is in effect but not yet included in
-   * a final block (R15). Without it, a restarted node would count votes against the old validator
-   * set.
-   */
+  /** The stored name of the `pendingCheckpoint`. It has nothing to do with the room's anchor. */
   anchor?: string
 }
+
+/**
+ * Returns the hex-encoded transaction of a recovery checkpoint that is in effect but not yet included
+ * in a final block (R15). Without it, a restarted node would count votes against the old validator set.
+ */
+export const pendingCheckpoint = (final: FinalPointer | null | undefined): string | undefined => final?.anchor
+
+export const finalPointer = (height: number, hash: string, checkpoint: string | undefined): FinalPointer =>
+  checkpoint === undefined ? { height, hash } : { height, hash, anchor: checkpoint }
 
 /**
  * Returns the newer of two pointers to the final block. A node's final chain only grows (invariant
@@ -227,8 +232,9 @@ export interface FinalPointer {
  */
 export function newerFinalPointer(stored: FinalPointer | null, offered: FinalPointer | null): FinalPointer | null {
   if (stored === null || offered === null) return offered ?? stored
+  const checkpoint = pendingCheckpoint(offered)
   const hasNewCheckpoint =
-    offered.hash === stored.hash && offered.anchor !== undefined && offered.anchor !== stored.anchor
+    offered.hash === stored.hash && checkpoint !== undefined && checkpoint !== pendingCheckpoint(stored)
   return offered.height > stored.height || hasNewCheckpoint ? offered : stored
 }
 

@@ -48,7 +48,8 @@ export type PackedSets = ValueOf<typeof PackedSets>
  * - `descendants`: the headers from its child up to the certified block, in ascending order.
  * - `certificate`: finalises the last descendant, or `header` if there are none.
  * - `branch`: the Merkle branch from the validator sets to `header.stateRoot`.
- * - `anchor`: the recovery checkpoint transaction, if the authority replaced the sets.
+ * - `anchor`: the recovery checkpoint transaction, if the authority replaced the sets. Recordings hash
+ *   the field's name, which has nothing to do with the room's anchor.
  */
 export const StateHeader = new ContainerType({
   header: Header,

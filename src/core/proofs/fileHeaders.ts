@@ -47,14 +47,14 @@ export function toStateHeader(entry: FileHeader, { header, sets, certified }: Pa
   if (header === null || sets === null || certified === null) return null
   const descendants = entry.descendants.map(block => valueOr(decodeHex(Header, block.header)))
   if (!descendants.every(block => block !== null)) return null
-  const anchor = entry.anchor === null ? [] : [valueOr(decodeHex(Transaction, entry.anchor))]
-  if (!anchor.every(checkpoint => checkpoint !== null)) return null
+  const checkpoints = entry.anchor === null ? [] : [valueOr(decodeHex(Transaction, entry.anchor))]
+  if (!checkpoints.every(checkpoint => checkpoint !== null)) return null
   return {
     header,
     descendants,
     certificate: certificateIn(entry, certified),
     validators: packSets(sets),
     branch: entry.sets.siblings.map(bytesOf),
-    anchor
+    anchor: checkpoints
   }
 }

@@ -111,8 +111,8 @@ describe('the backing of a proof', () => {
     const validators = signers.map(({ publicKey }) => ({ publicKey, weight: 1 }))
     const payload = encode(CheckpointPayload, { height: LATER - 1, hash: new Uint8Array(32), validators })
     const unsigned = { kind: TX_CHECKPOINT, sender: server.publicKey, nonce: 0, fee: 0n, payload }
-    const anchor = signTransaction(networkId, unsigned, server)
-    const file = forgeProof(network, { signers, height: LATER, transaction: payment, steps: [bySix], anchor })
+    const checkpoint = signTransaction(networkId, unsigned, server)
+    const file = forgeProof(network, { signers, height: LATER, transaction: payment, steps: [bySix], checkpoint })
     expect(backingOf(file)).toMatchObject({ fewestKeys: 1, weakestLink: null })
   })
 

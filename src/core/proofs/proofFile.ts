@@ -73,6 +73,7 @@ export interface FileHeader extends FileBlock {
   certificate: { voter: string; signature: string }[]
   /** The state's validator sets, proved against its state root. */
   sets: FileClaim
+  /** The state header's recovery checkpoint transaction in hex, under the name that the format gives it. */
   anchor: string | null
 }
 

@@ -22,19 +22,19 @@ export interface Forgery {
   /** Genuine headers that lead from the genesis to a set of the forgers. */
   steps?: readonly StateHeader[]
   /** A recovery checkpoint that appoints the forgers. */
-  anchor?: Transaction
+  checkpoint?: Transaction
 }
 
 export function forgeProof(network: TestNetwork, forgery: Forgery): ProofFile {
   const { genesis, networkId, tree } = network
-  const { signers, height, transaction, steps = [], anchor = null } = forgery
+  const { signers, height, transaction, steps = [], checkpoint = null } = forgery
   const members = signers.map(({ publicKey }) => ({ publicKey, weight: 1 }))
   const state = withSets(tree.final.state!, { epoch: epochOf(height, genesis.epochLength), sets: [members] }, height)
   const header = { ...headerOver(state, height), txRoot: transactionRoot([transaction]) }
   const signersByKey = new Map(signers.map(signer => [toHex(signer.publicKey), signer]))
   const certificate = finalisedBy(networkId, header, members, signersByKey)
   const subject = { kind: 'transaction', block: blockHash(networkId, header), index: 0 } as const
-  const stateHeader = makeStateHeader(header, state, certificate, [], anchor)
+  const stateHeader = makeStateHeader(header, state, certificate, [], checkpoint)
   const proof = prove(networkId, stateHeader, state, subject, () => ({ header, transactions: [transaction] }))
   assert(proof.ok, 'a block proves its own transaction')
   return buildProofFile(genesis, null, steps, proof.value)

@@ -191,6 +191,7 @@ export type CoreEvent =
   | { kind: 'evidence'; height: number; hash: string; proposer: Uint8Array; what: 'blocks' | 'votes' }
   | { kind: 'stalled'; height: number; present: number; total: number }
   | { kind: 'resumed'; height: number }
+  // The node applied or refused a recovery checkpoint. Recordings hash these two names.
   | { kind: 'anchored'; height: number; hash: string; validators: number; isAnchorBack?: true }
   | { kind: 'anchor-refused'; height: number; hash: string }
   | { kind: 'proposed'; height: number; hash: string; tentative: boolean }

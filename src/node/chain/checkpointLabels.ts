@@ -8,6 +8,7 @@ import type { BlockEntry, BlockTree } from '#core/chain/blockTree'
 import { decode } from '#core/encoding/codec'
 import { Transaction } from '#core/schema'
 import { payloadOf } from '#core/transactions/dispatcher'
+import { pendingCheckpoint } from '../ports.ts'
 import type { Stored } from '../ports.ts'
 
 export function checkpointHeightsIn(transactions: readonly Transaction[]): number[] {
@@ -17,7 +18,8 @@ export function checkpointHeightsIn(transactions: readonly Transaction[]): numbe
 /** Sets `checkpointHeight` on the final blocks of a tree that was rebuilt from the store. */
 export function restoreCheckpointLabels(tree: BlockTree, { certificates, final }: Stored): void {
   const certified = new Set(certificates.filter(({ kind }) => kind === 'finalise').map(({ hash }) => hash))
-  const bytes = final.anchor === undefined ? null : fromHex(final.anchor)
+  const hex = pendingCheckpoint(final)
+  const bytes = hex === undefined ? null : fromHex(hex)
   const pending = bytes === null ? null : decode(Transaction, bytes)
   const checkpoints = new Set(checkpointHeightsIn(pending?.ok === true ? [pending.value] : []))
   let covering: number | null = null

@@ -25,6 +25,7 @@ import { composeCheckpoint } from './composeCheckpoint.ts'
 import type { CheckpointRequest } from './composeCheckpoint.ts'
 import type { NodeContext } from '../base/nodeContext.ts'
 import { EMPTY_BATCH } from '../ports.ts'
+import { finalPointer } from '../ports.ts'
 import type { FinalPointer } from '../ports.ts'
 
 /**
@@ -94,7 +95,7 @@ export class RecoveryCheckpoints {
    * block includes yet.
    */
   finalPointer({ height, hash }: BlockEntry, checkpoint = this.active): FinalPointer {
-    return { height, hash, ...(checkpoint === null ? {} : { anchor: toHex(encode(Transaction, checkpoint)) }) }
+    return finalPointer(height, hash, checkpoint === null ? undefined : toHex(encode(Transaction, checkpoint)))
   }
 
   /**

@@ -54,6 +54,7 @@ import type { TransactionJournal } from '../transactions/journal.ts'
 import { MempoolKeeper } from '../transactions/mempoolKeeper.ts'
 import { OwnTransactions, RESTORED } from '../transactions/ownTransactions.ts'
 import type { PeerBook } from '../base/peerBook.ts'
+import { pendingCheckpoint } from '../ports.ts'
 import type { Stored } from '../ports.ts'
 import { Production } from '../production/production.ts'
 import { rejoinHeight } from '../transactions/rejoinHeight.ts'
@@ -271,7 +272,7 @@ export class NodeCore {
     const rows = this.#context.isRestored ? [] : (stored?.votes ?? [])
     // The abstention comes first, because the checkpoint may end it.
     this.#abstention.restore(rows)
-    this.#checkpoints.restore(stored?.final.anchor, now)
+    this.#checkpoints.restore(pendingCheckpoint(stored?.final), now)
     for (const { kind, bytes } of stored?.certificates ?? []) {
       const certificate = kind === 'fallback' ? null : decode(Certificate, bytes)
       if (certificate?.ok === true) this.rounds.restoreCertificate(certificate.value)

@@ -28,7 +28,7 @@ export class HeaderFeed {
     const certified = previous?.certificate.height ?? 0
     if (newest === null || newest.header.certificate.height <= certified) return null
     const { height, state } = newest.entry
-    const { validators: _validators, anchor, ...rest } = newest.header
+    const { validators: _validators, anchor: pending, ...rest } = newest.header
     const covered = this.#blocks.filter(block => block.height <= height)
     const transactions = covered.flatMap(block => block.transactions ?? [])
     const newlyFinal = this.#blocks.filter(block => block.height > certified).flatMap(block => block.transactions ?? [])
@@ -39,7 +39,7 @@ export class HeaderFeed {
       ...rest,
       ...changes,
       ancestors: covered.filter(block => block.height > certified && block.height < height).map(block => block.header),
-      anchor: anchor.length > 0 ? anchor : transactions.filter(({ kind }) => kind === TX_CHECKPOINT).slice(-1),
+      anchor: pending.length > 0 ? pending : transactions.filter(({ kind }) => kind === TX_CHECKPOINT).slice(-1),
       records: proveAgents(state!, newcomers(previous, changes.newSets).slice(0, MAX_UPDATE_RECORDS)),
       since: (covered[0]?.height ?? height + 1) - 1,
       touched: hintOf([...channelsIn(newlyFinal), ...transactions.flatMap(agentsNamedIn)]),

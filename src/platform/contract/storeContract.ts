@@ -990,10 +990,12 @@ export function storeContract(name: string, harness: StoreHarness): void {
       ['does not close', 'without', undefined, { ok: true }]
     ])(
       '%s the next height when a key that has abstained discards a chain %s a pending checkpoint (R14)',
-      async (_, __, anchor, outcome) => {
+      async (_, __, checkpoint, outcome) => {
         const store = await open(newDatabaseName())
         await store.init(GENESIS)
-        await store.commit(batch({ blocks: [block(1)], final: { ...final(1), ...(anchor && { anchor }) } }))
+        await store.commit(
+          batch({ blocks: [block(1)], final: { ...final(1), ...(checkpoint && { anchor: checkpoint }) } })
+        )
         await store.castVote(abstentionToRow({ from: 1, until: 0 }, 1, { epochLength: 2, lookahead: 2 }), [])
         await store.forgetChain()
         await store.forgetChain()

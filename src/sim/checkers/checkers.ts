@@ -19,6 +19,7 @@ import type { ValidatorSet, WorldState } from '#core/state/worldState'
 import { isAuthority } from '#core/transactions/rule'
 import type { GossipName } from '#node/base/messages'
 import type { NodeCore } from '#node/full/nodeCore'
+import { pendingCheckpoint } from '#node/ports'
 import type { CommitBatch, Stored } from '#node/ports'
 import { BackingChecks } from './backingChecks.ts'
 import { BlockChecks } from './blockChecks.ts'
@@ -141,13 +142,15 @@ export class Checkers {
    * block. Any other commit of a final block must extend the node's final chain (S2).
    */
   #isCheckpointOnlyCommit(node: number, { final, blocks, certificates, snapshot }: CommitBatch): boolean {
+    const hex = pendingCheckpoint(final)
     if (
-      final?.anchor === undefined ||
+      final === null ||
+      hex === undefined ||
       final.height !== this.#finalHeights.get(node) ||
       final.hash !== this.hashAt(final.height)
     )
       return false
-    const checkpoint = decode(Transaction, fromHex(final.anchor)!)
+    const checkpoint = decode(Transaction, fromHex(hex)!)
     const named =
       checkpoint.ok && isAuthority(this.#rules.genesis, checkpoint.value.sender)
         ? decode(CheckpointPayload, checkpoint.value.payload)

@@ -11,6 +11,7 @@ import { CheckpointPayload, Transaction } from '#core/schema'
 import { validatorSet } from '#core/state/worldState'
 import type { ValidatorSet } from '#core/state/worldState'
 import type { CoreEvent, Effect, Input } from '#node/base/messages'
+import { pendingCheckpoint } from '#node/ports'
 import type { CommitBatch } from '#node/ports'
 import type { Scenario } from '../engine/scenario.ts'
 import { SIM_EPOCH_MS } from '../engine/simGenesis.ts'
@@ -245,10 +246,9 @@ export class RunMonitor {
    */
   recordRecoveryCheckpoint(node: SimNode, { final }: CommitBatch): boolean {
     const { authority, epochLength } = this.#host.rules.genesis
-    if (final?.anchor === undefined || !equalBytes(node.signer.publicKey, authority)) return false
-    const { height, hash, validators } = CheckpointPayload.deserialize(
-      Transaction.deserialize(fromHex(final.anchor)!).payload
-    )
+    const hex = pendingCheckpoint(final)
+    if (final === null || hex === undefined || !equalBytes(node.signer.publicKey, authority)) return false
+    const { height, hash, validators } = CheckpointPayload.deserialize(Transaction.deserialize(fromHex(hex)!).payload)
     if (toHex(hash) !== final.hash) return false
     const set = validatorSet(epochOf(height + 1, epochLength), validators)
     this.checkers.recordRecoveryCheckpoint({ height, hash: final.hash, set })

@@ -83,8 +83,10 @@
     return () => (isCurrent = false)
   })
 
-  const hasAnchor = $derived(report?.steps.some(({ kind }) => kind === 'anchor') === true)
-  const checkpointNotes = $derived([finalisedBy, hasAnchor ? byCheckpointText.inProof : ''].filter(note => note !== ''))
+  const hasCheckpoint = $derived(report?.steps.some(({ kind }) => kind === 'anchor') === true)
+  const checkpointNotes = $derived(
+    [finalisedBy, hasCheckpoint ? byCheckpointText.inProof : ''].filter(note => note !== '')
+  )
 
   const connection = session.backend.openProof()
   onMount(() => {

@@ -18,6 +18,7 @@ import { blockHash, networkIdOf, proposalBytes, transactionBytes } from '#core/c
 import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '#core/encoding/ssz'
 import { isAuthority } from '#core/transactions/rule'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
+import { pendingCheckpoint } from '../../ports.ts'
 import type { FinalPointer, NodeStore, Stored, StoredBlock } from '../../ports.ts'
 import { subjectsOf } from '../../storage/blockSubjects.ts'
 
@@ -57,7 +58,7 @@ export const NOTHING_IN_FLIGHT: InFlight = { votes: null, blocks: [], checkpoint
  */
 export function collectInFlight({ final, blocks, votes }: Stored, withVotes: boolean): Uint8Array | null {
   const rows = withVotes ? votes : []
-  if (rows.length === 0 && final.anchor === undefined) return null
+  if (rows.length === 0 && pendingCheckpoint(final) === undefined) return null
   return encode(Encoded, {
     votes: rows.map(({ kind, height, hash, parent }) => ({
       kind: KINDS.indexOf(kind),
@@ -66,7 +67,7 @@ export function collectInFlight({ final, blocks, votes }: Stored, withVotes: boo
       parent: fromHex(parent)!
     })),
     blocks: blocks.filter(({ height }) => withVotes && height > final.height).map(({ bytes }) => bytes),
-    checkpoint: fromHex(final.anchor ?? '')!
+    checkpoint: fromHex(pendingCheckpoint(final) ?? '')!
   })
 }
 

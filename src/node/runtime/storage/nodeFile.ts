@@ -34,7 +34,7 @@ import type { InFlight } from './inFlight.ts'
 import { readKeyFile, importWatermark, writeKeyFile } from '../../storage/keyFile.ts'
 import type { KeyFile } from '../../storage/keyFile.ts'
 import { NodeCore } from '../../full/nodeCore.ts'
-import { EMPTY_BATCH } from '../../ports.ts'
+import { EMPTY_BATCH, finalPointer } from '../../ports.ts'
 import { storedIdentity } from '../../storage/storedIdentity.ts'
 import type {
   CommitBatch,
@@ -265,7 +265,7 @@ export async function readNodeFile(
   )
   if (height > 0 && !isCertified && checkpoint?.hash !== hash)
     return fail('bad-certificate', 'The last block in this file has no finalisation certificate.')
-  const final = checkpoint === null ? stored.final : { height, hash, anchor: checkpoint.hex }
+  const final = checkpoint === null ? stored.final : finalPointer(height, hash, checkpoint.hex)
   return ok({
     networkId: toHex(networkIdOf(genesis.value)),
     genesis: file.value.genesis,

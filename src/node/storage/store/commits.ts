@@ -2,7 +2,7 @@
  * Applies one commit batch. It writes the blocks, certificates, snapshot and final pointer, and
  * deletes the data that they replace.
  */
-import { CERTIFICATE_KINDS, newerFinalPointer } from '../../ports.ts'
+import { CERTIFICATE_KINDS, finalPointer, newerFinalPointer, pendingCheckpoint } from '../../ports.ts'
 import type { CommitBatch, FinalPointer } from '../../ports.ts'
 import { closeUpTo } from './voteRecords.ts'
 import { storeSnapshot } from './snapshots.ts'
@@ -44,8 +44,8 @@ function* advanceFinalPointer(tx: Transaction, offered: FinalPointer | null): St
   const { final: stored = null, watermark = 0 } = yield* tx.meta('final', 'watermark')
   const final = newerFinalPointer(stored, offered)
   if (final === null || final === stored) return stored
-  const { height, hash, anchor } = final
-  tx.set({ final: { height, hash, ...(anchor === undefined ? {} : { anchor }) } })
+  const { height, hash } = final
+  tx.set({ final: finalPointer(height, hash, pendingCheckpoint(final)) })
   closeUpTo(tx, watermark, Math.max(watermark, height))
   return final
 }

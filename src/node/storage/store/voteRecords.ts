@@ -5,6 +5,7 @@
 import { equalBytes } from '#core/encoding/bytes'
 import { admitVote } from '#core/consensus/voteGuard'
 import type { VoteOutcome, VoteRow } from '#core/consensus/voteGuard'
+import { pendingCheckpoint } from '../../ports.ts'
 import type { Identity, SigningWatermark, SealedKey, StoredBlock, StoredCertificate } from '../../ports.ts'
 import type { KeyAccess } from './keyAccess.ts'
 import type { LoadedWatermark } from './watermarkStore.ts'
@@ -87,7 +88,7 @@ export function* closeAfterCheckpoint(tx: Transaction, isFinalReadable = true): 
   const { watermark = 0 } = yield* tx.meta('watermark')
   if (isFinalReadable) {
     const { final } = yield* tx.meta('final')
-    if (final?.anchor === undefined || final.height < watermark) return
+    if (final === undefined || pendingCheckpoint(final) === undefined || final.height < watermark) return
   }
   const rows = yield* tx.range('votes', { from: watermark + 1 })
   if (rows.some(({ kind }) => kind === 'rest')) closeUpTo(tx, watermark, watermark + 1)
