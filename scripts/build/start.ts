@@ -28,6 +28,8 @@ const server = spawn(process.execPath, [entryPoint, ...args], {
   // Files are relative to the folder in which the user ran npm. The data folder of the server or a
   // testnet is relative to the checkout.
   cwd: isSubcommand && command !== 'testnet' ? process.env.INIT_CWD : root,
+  // With the cache, later starts need not strip types from the sources and compile them again.
+  env: { NODE_COMPILE_CACHE: join(root, '.cache', 'node'), ...process.env },
   stdio: ['inherit', 'inherit', 'inherit', 'ipc']
 })
 surviveClosedTerminal()
