@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * Lints Svelte components and rune modules, which oxlint cannot fully parse. The rules for all
- * other code are in oxlint.config.js.
+ * other code are in oxlint.config.ts. This file is JavaScript, because ESLint needs a loader for TypeScript.
  */
 import eslint from '@eslint/js'
 import svelte from 'eslint-plugin-svelte'

@@ -55,8 +55,8 @@ describe('the slow tests of a change', () => {
   it('include no spec for a stray file, the settings of a check or a suite’s helper', () => {
     const changed = [
       'notes.txt',
-      '.size-limit.js',
-      'oxlint.config.js',
+      '.size-limit.ts',
+      'oxlint.config.ts',
       'config/knip.jsonc',
       'e2e/networks/support/lan.ts'
     ]

@@ -51,7 +51,7 @@ const CHECKS: Record<string, (scope?: Scope) => string[][]> = {
   // ESLint handles the Svelte files. The much faster oxlint handles everything else.
   lint: scope => [
     ...onFiles(
-      [...toolCommand('oxlint'), '-c', 'oxlint.config.js', '--type-aware', '--deny-warnings'],
+      [...toolCommand('oxlint'), '-c', 'oxlint.config.ts', '--type-aware', '--deny-warnings'],
       scope && [...scope.affected, TEST_WITH_NODE_TYPES]
     ),
     [...toolCommand('eslint'), '.', '--max-warnings', '0', ...eslintCache()]

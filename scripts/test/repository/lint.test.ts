@@ -8,10 +8,10 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import config from '../../../oxlint.config.js'
+import config from '../../../oxlint.config.ts'
 import { toolCommand } from '../../build/runCommand.ts'
 
-const CONFIG = fileURLToPath(new URL('../../../oxlint.config.js', import.meta.url))
+const CONFIG = fileURLToPath(new URL('../../../oxlint.config.ts', import.meta.url))
 
 /** A violating snippet for each rule that this project wrote or gave options. */
 const OWN_VIOLATIONS = {
@@ -21,6 +21,7 @@ const OWN_VIOLATIONS = {
   'eslint/no-restricted-imports': "import { a } from 'svelte/internal/client'\nf(a)",
   'eslint/no-restricted-properties': 'export const a = Math.random()',
   'eslint/no-unused-vars': 'const a = 1',
+  'import/extensions': "export { a } from './other'",
   'quorumble/synchronous': 'export const a = async () => 1',
   'typescript/require-array-sort-compare': '[2, 1].sort()',
   'typescript/restrict-plus-operands': 'export const f = (a: number) => a + "b"',

@@ -1,4 +1,3 @@
-// @ts-check
 /**
  * Size budgets for the gzipped files that a visitor downloads. They exist to catch accidental
  * growth. Raise a budget, with a reason, rather than contort the code to fit it.
@@ -32,8 +31,8 @@ const DRAFT_MATCH = /DraftMatchCard\.svelte$/
 const MEMES = /MemesScreen\.svelte$/
 /** The room's notices hold a student's class panel, with the forms for the code. */
 const NOTICES = /Notices\.svelte$/
-/** @param {string} name */
-function budgetOf(name) {
+
+function budgetOf(name: string) {
   if (EDITOR.test(name)) return '170 kB'
   if (WORKBENCH.test(name)) return '143 kB'
   if (QUESTION_EDITOR.test(name) || CLASS_MATCH.test(name)) return '131 kB'
@@ -44,11 +43,9 @@ function budgetOf(name) {
   if (MEMES.test(name) || NOTICES.test(name)) return '84 kB'
   return CLASS_PAGE.test(name) ? '91 kB' : '80 kB'
 }
-/**
- * Size Limit reads each path as a glob, which needs forward slashes on Windows too.
- * @param {string[]} files
- */
-const inDist = files => files.map(file => `dist/${file}`)
+
+/** Size Limit reads each path as a glob, which needs forward slashes on Windows too. */
+const inDist = (files: string[]) => files.map(file => `dist/${file}`)
 
 /**
  * The size budget for everything that a visitor downloads before reaching the first peer. It

@@ -1,10 +1,10 @@
-// @ts-check
 /**
  * Lint rules for scripts and modules. oxlint cannot fully parse Svelte components, so their rules
  * are in eslint.config.js.
  */
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import globals from 'globals'
+import { defineConfig } from 'oxlint'
 
 /**
  * Code that must be deterministic on every machine and in replays. It receives time, randomness and
@@ -80,8 +80,8 @@ const localeMethods = [
   'toLocaleTimeString'
 ]
 
-/** @param {string} plugin @param {string} names @returns {Record<string, 'error'>} */
-const asErrors = (plugin, names) => Object.fromEntries(names.split(/\s+/).map(name => [`${plugin}${name}`, 'error']))
+const asErrors = (plugin: string, names: string): Record<string, 'error'> =>
+  Object.fromEntries(names.split(/\s+/).map(name => [`${plugin}${name}`, 'error']))
 
 /** ESLint's recommended rules, except those that TypeScript already checks. */
 const recommended = asErrors(
@@ -129,12 +129,12 @@ const SVELTE = {
 }
 const INSPECT = { name: '$inspect', message: '$inspect is for debugging. Remove it before you commit.' }
 
-export default {
-  plugins: ['typescript'],
+export default defineConfig({
+  plugins: ['typescript', 'import'],
   categories: { correctness: 'off' },
   env: { builtin: true },
   options: { reportUnusedDisableDirectives: 'error' },
-  jsPlugins: [fileURLToPath(new URL('scripts/test/synchronousLintRule.ts', import.meta.url))],
+  jsPlugins: [join(import.meta.dirname, 'scripts/test/synchronousLintRule.ts')],
   ignorePatterns: [
     'dist',
     'program',
@@ -163,6 +163,8 @@ export default {
     'eslint/prefer-const': 'error',
     'eslint/prefer-rest-params': 'error',
     'eslint/prefer-spread': 'error',
+    // Node finds a file only by its full name, although Vite and tsc would guess the extension.
+    'import/extensions': ['error', 'always', { ignorePackages: true, checkTypeImports: true }],
     'typescript/consistent-type-imports': 'error',
     'typescript/restrict-plus-operands': [
       'error',
@@ -257,4 +259,4 @@ export default {
       }
     }
   ]
-}
+})
