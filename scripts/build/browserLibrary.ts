@@ -2,9 +2,13 @@
  * Builds the browser library as one ES module that contains its worker. A server offers it as
  * `/quorumble.js`, and the package exports the same file as `quorumble/browser`.
  */
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'vite'
 import type { Plugin, Rolldown } from 'vite'
+import { root } from './runCommand.ts'
+
+type Constants = Record<string, string>
 
 const FILE_NAME = 'quorumble.js'
 
@@ -36,18 +40,18 @@ const wasmInHex: Plugin = {
     filter: { id: /as-sha256[\\/]lib[\\/]wasm(Simd)?Code\.js$/ },
     handler: code =>
       code.replace(/Uint8Array\.from\(\[([\d,\s]+)\]\)/, (_, list: string) => {
-        const hex = Buffer.from(list.match(/\d+/g)?.map(Number) ?? []).toString('hex')
+        const hex = Uint8Array.from(list.match(/\d+/g) ?? [], Number).toHex()
         return `Uint8Array.from('${hex}'.match(/../g), pair => parseInt(pair, 16))`
       })
   }
 }
 
 /**
+ * Returns a source file and its imports as one minified script.
  * @param source a path from the project's root
  * @param constants the strings that replace global names
  */
-export async function bundle(source: string, format: 'es' | 'iife', constants: Record<string, string>, plugin: Plugin) {
-  const entry = fileURLToPath(new URL(`../../${source}`, import.meta.url))
+export async function bundle(source: string, format: 'es' | 'iife', constants: Constants = {}, plugin?: Plugin) {
   const result = await build({
     configFile: false,
     publicDir: false,
@@ -58,7 +62,7 @@ export async function bundle(source: string, format: 'es' | 'iife', constants: R
     build: {
       write: false,
       target: 'es2023',
-      lib: { entry, formats: [format], name: 'quorumble' },
+      lib: { entry: join(root, source), formats: [format], name: 'quorumble' },
       rolldownOptions: { output: { minify: true }, checks: { bundlerTimings: false } }
     }
   })

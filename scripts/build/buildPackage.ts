@@ -4,15 +4,14 @@
  * install a few packages instead of hundreds.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
 import { join } from 'node:path'
+import type { Plugin } from 'vite'
 import { writeDeclarations } from './declarations.ts'
 import { isStale } from './freshness.ts'
 import { bundleForNode, bundleInBothFormats } from './nodeBundle.ts'
 import { licenceNoticePlugins } from './licenceNotices.ts'
 import { ensurePageBuilt } from './buildPage.ts'
 import { root } from './runCommand.ts'
-import type { Rolldown } from 'vite'
 
 /** The programs locate each other by file name, so each entry has a fixed name. */
 const ENTRIES = {
@@ -34,12 +33,12 @@ const TIME_GLOBALS = [
 const REAL_TIME = join(root, 'server/library/realTime.ts')
 const REAL_BUFFERS = join(root, 'server/library/realBuffers.ts')
 
-const realTimerPromisesPlugin = {
+const realTimerPromisesPlugin: Plugin = {
   name: 'real-timer-promises',
-  enforce: 'pre' as const,
-  resolveId: (id: string, importer?: string) =>
+  enforce: 'pre',
+  resolveId: (id, importer) =>
     id === 'node:timers/promises' && !importer?.endsWith('/realTime.ts') ? '\0timers' : null,
-  load: (id: string) =>
+  load: id =>
     id === '\0timers'
       ? `export { nextTurn as setImmediate, sleep as setTimeout } from ${JSON.stringify(REAL_TIME)}`
       : null
@@ -48,10 +47,10 @@ const realTimerPromisesPlugin = {
 /** The script interpreter loads its WebAssembly from a file in the same folder. */
 const INTERPRETER_WASM = 'emscripten-module.wasm'
 
-const emitInterpreterPlugin = {
+const emitInterpreterPlugin: Plugin = {
   name: 'bring-interpreter',
-  generateBundle(this: Rolldown.PluginContext) {
-    const source = readFileSync(createRequire(import.meta.url).resolve('@jitl/quickjs-wasmfile-release-sync/wasm'))
+  generateBundle() {
+    const source = readFileSync(new URL(import.meta.resolve('@jitl/quickjs-wasmfile-release-sync/wasm')))
     this.emitFile({ type: 'asset', fileName: INTERPRETER_WASM, source })
   }
 }
@@ -63,9 +62,9 @@ const folder = join(root, 'program')
  * Some user messages suggest `npm …` commands, which work only in a source checkout. This plugin
  * replaces them with the installed `quorumble` command.
  */
-const installedCommandsPlugin = {
+const installedCommandsPlugin: Plugin = {
   name: 'own-commands',
-  transform: (code: string, id: string) =>
+  transform: (code, id) =>
     id.includes('node_modules') || !/npm (?:start|run sim)/.test(code)
       ? null
       : {
@@ -77,15 +76,14 @@ const installedCommandsPlugin = {
 }
 
 /** A worker thread is started by the name of its source file, which the package has as JavaScript. */
-const threadFilesPlugin = {
+const threadFilesPlugin: Plugin = {
   name: 'thread-files',
-  transform: (code: string, id: string) =>
+  transform: (code, id) =>
     id.includes('/server/threads/') ? { code: code.replaceAll(/(new URL\(.\.\/\w+)\.ts/g, '$1.mjs'), map: null } : null
 }
 
 async function buildPackage() {
-  // The output folder is flat, because the programs locate the page and each other by relative
-  // path.
+  // The output folder is flat, because the programs locate the page and each other by relative path.
   const chunks = '[name]-[hash].mjs'
   await bundleForNode(folder, ENTRIES, {
     plugins: [
@@ -119,6 +117,5 @@ function writeTypes() {
 /** Builds the page and the programs if they are older than their sources. */
 export async function ensurePackageBuilt() {
   ensurePageBuilt('npm pack')
-  const sources = SOURCES.map(name => join(root, name))
-  if (isStale(join(folder, 'quorumble.mjs'), sources)) await buildPackage()
+  if (isStale(join(folder, 'quorumble.mjs'), SOURCES)) await buildPackage()
 }

@@ -1,6 +1,5 @@
 /** Builds the page if it is older than its sources. */
 import { spawnSync } from 'node:child_process'
-import { join } from 'node:path'
 import { isStale } from './freshness.ts'
 import { root, toolCommand } from './runCommand.ts'
 
@@ -21,8 +20,7 @@ const SOURCES = [
  * @param command the command that the error message asks the user to rerun
  */
 export function ensurePageBuilt(command: string) {
-  const sources = SOURCES.map(name => join(root, name))
-  if (!isStale(join(root, 'dist', 'index.html'), sources)) return
+  if (!isStale('dist/index.html', SOURCES)) return
   console.log('Building the page …')
   const [file = '', ...options] = toolCommand('vite')
   // Always build for production, even when called from a test runner that sets its own NODE_ENV.

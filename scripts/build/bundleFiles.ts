@@ -5,11 +5,23 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import type { ManifestChunk } from 'vite'
 import { portableRelative } from './portablePath.ts'
 
-export type Chunk = { file: string; src?: string; isEntry?: boolean; imports?: string[]; dynamicImports?: string[] }
+type Manifest = Record<string, ManifestChunk>
 
-export type Manifest = Record<string, Chunk>
+/** The built files, by when they are downloaded. */
+interface Downloads {
+  firstScreen: string[]
+  /** Includes `firstScreen`. */
+  firstPeer: string[]
+  /** Each lists only what it adds to the first screen. */
+  screens: { name: string; files: string[] }[]
+  /** What is needed to run a script. */
+  sandbox: string[]
+  /** What is needed to run a protocol. */
+  workbench: string[]
+}
 
 const STATIC_IMPORT = /(?:\bfrom|\bimport)\s*["'](\.{1,2}\/[^"']+\.js)["']/g
 /**
@@ -21,24 +33,19 @@ const ASSET_URL = /new URL\(\s*(?:""\s*\+\s*)?["'`]([^"'`]+\.(?:js|wasm))["'`]/g
 const matches = (code: string, pattern: RegExp): string[] => [...code.matchAll(pattern)].map(match => match[1] ?? '')
 
 /**
- * Returns the entry files and everything that they import statically.
- * @param entries paths relative to `dist`
- * @param options whether to include the WebAssembly files that they refer to
- * @returns unique paths relative to `dist`
+ * Returns the entry files and everything that they import statically, as paths relative to `dist`. With
+ * `wasm`, it includes the WebAssembly files that they refer to.
  */
 export function importClosure(dist: string, entries: string[], { wasm }: { wasm: boolean }): string[] {
-  const seen: Set<string> = new Set()
-  const pending = [...entries]
-  for (let file = pending.pop(); file !== undefined; file = pending.pop()) {
-    if (seen.has(file)) continue
-    seen.add(file)
+  const seen = new Set(entries)
+  for (const file of seen) {
     if (!file.endsWith('.js')) continue
     const code = readFileSync(join(dist, file), 'utf8')
     const next = matches(code, STATIC_IMPORT)
     if (wasm) next.push(...matches(code, ASSET_URL).filter(name => name.endsWith('.wasm')))
     for (const name of next) {
       const path = locate(dist, file, name)
-      if (path) pending.push(path)
+      if (path) seen.add(path)
     }
   }
   return [...seen].sort()
@@ -51,31 +58,19 @@ function locate(dist: string, from: string, name: string): string | null {
   return existsSync(join(dist, name)) ? portableRelative(dist, join(dist, name)) : null
 }
 
-/**
- * Groups the built files by when they are downloaded. `firstPeer` includes `firstScreen`, each
- * screen lists only what it adds to the first screen, and `sandbox` lists what is needed to run a
- * script. `workbench` lists what is needed to run a protocol.
- * @throws Error if dist/ has no page entry or no node worker
- */
-export function readBundle(dist: string): {
-  firstScreen: string[]
-  firstPeer: string[]
-  screens: { name: string; files: string[] }[]
-  sandbox: string[]
-  workbench: string[]
-} {
-  const listing: unknown = JSON.parse(readFileSync(join(dist, '.vite', 'manifest.json'), 'utf8'))
-  const manifest = listing as Manifest
+/** @throws Error if dist/ has no page entry or no node worker */
+export function readBundle(dist: string): Downloads {
+  const manifest = JSON.parse(readFileSync(join(dist, '.vite', 'manifest.json'), 'utf8')) as Manifest
   const entry = manifest['index.html']
   if (!entry) throw new Error(`${dist} has no page entry: run "npm run build".`)
   const firstScreen = importClosure(dist, [entry.file], { wasm: false })
   const lazyChunks = [...reachable(manifest, entry)].filter(
     chunk => chunk !== entry && !firstScreen.includes(chunk.file)
   )
-  const isScreen = (chunk: Chunk) => chunk.src?.endsWith('.svelte') === true
-  const modulesOf = (chunk: Chunk) =>
+  const isScreen = (chunk: ManifestChunk) => chunk.src?.endsWith('.svelte') === true
+  const modulesOf = (chunk: ManifestChunk) =>
     (chunk.dynamicImports ?? []).flatMap(key => manifest[key] ?? []).filter(module => !isScreen(module))
-  const addedBy = (chunk: Chunk, loaded: string[]) => ({
+  const addedBy = (chunk: ManifestChunk, loaded: string[]) => ({
     name: chunk.src ?? chunk.file,
     files: importClosure(dist, [chunk.file], { wasm: false }).filter(file => !loaded.includes(file))
   })
@@ -85,7 +80,7 @@ export function readBundle(dist: string): {
     return [screen, ...modulesOf(chunk).map(module => addedBy(module, [...firstScreen, ...screen.files]))]
   })
   // The modules that the page loads by itself, and those that they load, connect it to its worker and its peers.
-  const withSupport: (files: string[]) => string[] = files => {
+  const withSupport = (files: string[]): string[] => {
     const support = Object.values(manifest)
       .filter(chunk => files.includes(chunk.file) && !isScreen(chunk))
       .flatMap(modulesOf)
@@ -105,7 +100,7 @@ export function readBundle(dist: string): {
   }
 }
 
-function reachable(manifest: Manifest, start: Chunk): Set<Chunk> {
+function reachable(manifest: Manifest, start: ManifestChunk): Set<ManifestChunk> {
   const seen = new Set([start])
   for (const chunk of seen) {
     for (const key of [...(chunk.imports ?? []), ...(chunk.dynamicImports ?? [])]) {

@@ -2,12 +2,11 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import ts from 'typescript'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { writeDeclarations } from './declarations.ts'
+import { root } from './runCommand.ts'
 
-const root = fileURLToPath(new URL('../..', import.meta.url))
 const folder = mkdtempSync(join(tmpdir(), 'quorumble-types-'))
 const LIBRARY = 'server/library/library'
 const BROWSER_LIBRARY = 'src/library/browser/browser'

@@ -11,7 +11,7 @@ import { portableRelative } from './portablePath.ts'
 const PACKAGE_IMPORT = /(?<=(?:from |import\()['"])#[^'"]+/g
 const RELATIVE_IMPORT = /(from |import\()(['"])(\.{1,2}\/[^'"]+)\.ts\2/g
 
-export type Module = {
+interface Module {
   /** The file's declarations. */
   statements: readonly ts.Statement[]
   /** The names that have been followed. */
@@ -27,17 +27,14 @@ export type Module = {
  * @throws if a public type depends on another package
  */
 export function writeDeclarations(entries: readonly string[], folder: string, target: string) {
-  const modules: Map<string, Module> = new Map()
+  const modules = new Map<string, Module>()
 
-  function load(file: string) {
-    const module = modules.get(file) ?? {
+  const load = (file: string) =>
+    modules.getOrInsertComputed(file, () => ({
       statements: declarationsOf(file, folder),
       visited: new Set(),
       kept: new Map()
-    }
-    modules.set(file, module)
-    return module
-  }
+    }))
 
   function keepImported(file: string, path: string, name: string) {
     if (!path.startsWith('.'))
@@ -97,9 +94,7 @@ export function writeDeclarations(entries: readonly string[], folder: string, ta
   }
 }
 
-/**
- * The installed package has no source for `#core/…` to point at, so its declarations import by relative paths.
- */
+/** The installed package has no source for `#core/…` to point at, so its declarations import by relative paths. */
 function withRelativeImports(text: string, file: string, root: string) {
   return text.replace(PACKAGE_IMPORT, specifier => {
     const target = packageImportPath(specifier)

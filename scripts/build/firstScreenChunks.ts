@@ -7,10 +7,7 @@ import type { Rolldown } from 'vite'
 /** The entry scripts have side effects, so they must stay out of chunks that others import. */
 const ENTRY = /(\.html|\/src\/app\/main\.ts)$/
 
-/**
- * Whether a module is loaded by the named HTML file.
- * @param options whether dynamic imports count
- */
+/** Whether the named HTML file loads a module. With `lazily`, dynamic imports count too. */
 function isLoadedBy(graph: Rolldown.ChunkingContext, id: string, page: string, { lazily }: { lazily: boolean }) {
   const seen = new Set([id])
   for (const module of seen) {

@@ -3,30 +3,15 @@
  * so the browser finds each new build by comparing the script's bytes.
  */
 import { createHash } from 'node:crypto'
-import { fileURLToPath } from 'node:url'
-import { build } from 'vite'
+import type { Plugin } from 'vite'
 import { APP_FRAME_FILE } from './appFrame.ts'
-import type { Rolldown, Plugin } from 'vite'
+import { bundle as bundleScript } from './browserLibrary.ts'
 
-const SOURCE = fileURLToPath(new URL('../../workers/offline.worker.ts', import.meta.url))
 /** It lies beside index.html, because a service worker controls only its own folder. */
 const FILE_NAME = 'offline.worker.js'
 const ENTRY_SCRIPT = /<script[^>]* src="\.\/(assets\/[^"]+)"/
 /** Enough hex digits that two builds never share an id by chance. */
 const BUILD_ID_LENGTH = 16
-
-/** @returns a classic script, because Firefox 121 has no module service workers */
-async function bundleWorker(): Promise<string> {
-  const result = await build({
-    configFile: false,
-    publicDir: false,
-    logLevel: 'warn',
-    build: { write: false, target: 'es2023', lib: { entry: SOURCE, formats: ['iife'], name: 'offline' } }
-  })
-  const [output] = result as Rolldown.RolldownOutput[]
-  if (!output) throw new Error(`${SOURCE} produced no script.`)
-  return output.output[0].code
-}
 
 export function offlineWorker(): Plugin {
   return {
@@ -36,7 +21,8 @@ export function offlineWorker(): Plugin {
       // The HTML files are emitted last.
       order: 'post',
       async handler(_, bundle) {
-        const code = await bundleWorker()
+        // A classic script, because Firefox 121 has no module service workers.
+        const code = await bundleScript('workers/offline.worker.ts', 'iife')
         const assets = Object.keys(bundle)
           .filter(name => name.startsWith('assets/'))
           .sort()

@@ -21,7 +21,7 @@ it('names every bundled package for the file tracer of Next.js', () => {
   expect(bundled).toContain('node_modules/classic-level')
   expect(traced).toEqual(expect.arrayContaining(['program', 'dist', 'package.json', ...bundled]))
   expect(read('server/library/tracedFiles.ts')).toContain("join(__dirname, 'libraryMain.mjs')")
-  expect(read('server/library/entry.ts')).toContain("import './tracedFiles'")
+  expect(read('server/library/entry.ts')).toContain("import './tracedFiles.ts'")
 })
 
 it.each([

@@ -1,8 +1,8 @@
 /** Runs the repository's tools and reports their results. */
 import { spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
-import { join } from 'node:path'
+import { findPackageJSON } from 'node:module'
+import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { AS_TREE, signalTree } from './processTree.ts'
 
@@ -12,35 +12,36 @@ export const root = fileURLToPath(new URL('../..', import.meta.url))
 /** How long a command has to exit after SIGTERM before it receives SIGKILL. */
 const GRACE_MS = 5_000
 
-const require = createRequire(import.meta.url)
-
 /**
  * Returns the command that runs a package's executable with the current Node binary, without a
  * shell or npx.
- * @param pkg the name of the package
  * @param program the name of the executable, if it differs from the package name
  */
-export function toolCommand(pkg: string, program: string = pkg): string[] {
-  const folder = require.resolve
-    .paths(pkg)
-    ?.map(path => join(path, pkg))
-    .find(path => readManifest(path) !== null)
-  if (!folder) throw new Error(`The package "${pkg}" is not installed. Run "npm install".`)
-  const { bin } = readManifest(folder) as { bin: string | Record<string, string> }
+export function toolCommand(pkg: string, program = pkg): string[] {
+  const manifest = manifestOf(pkg)
+  if (!manifest) throw new Error(`The package "${pkg}" is not installed. Run "npm install".`)
+  const { bin } = JSON.parse(readFileSync(manifest, 'utf8')) as { bin: string | Record<string, string> }
   const file = typeof bin === 'string' ? bin : bin[program]
   if (!file) throw new Error(`The package "${pkg}" has no program "${program}".`)
-  return [process.execPath, join(folder, file)]
+  return [process.execPath, join(dirname(manifest), file)]
 }
 
-function readManifest(folder: string): unknown {
+function manifestOf(pkg: string): string | undefined {
   try {
-    return JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as unknown
+    return findPackageJSON(pkg, import.meta.url)
   } catch {
-    return null
+    return undefined
   }
 }
 
-export type CommandResult = {
+interface CommandOptions {
+  timeoutMs: number
+  env?: Record<string, string>
+  /** Streams the output, which suits a command that runs alone. */
+  live?: boolean
+}
+
+export interface CommandResult {
   ok: boolean
   seconds: number
   timedOut: boolean
@@ -48,14 +49,10 @@ export type CommandResult = {
   output: string
 }
 
-/**
- * Runs a command in the repository root, and kills it and its descendants if it times out.
- * @param options `live` streams
- * the output, which suits a command that runs alone
- */
+/** Runs a command in the repository root, and kills it and its descendants if it times out. */
 export function runCommand(
   command: string[],
-  { timeoutMs, env = {}, live = false }: { timeoutMs: number; env?: Record<string, string>; live?: boolean }
+  { timeoutMs, env = {}, live = false }: CommandOptions
 ): Promise<CommandResult> {
   const [file = '', ...args] = command
   const started = performance.now()

@@ -2,28 +2,24 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 
-const root = fileURLToPath(new URL('../..', import.meta.url))
+const root = join(import.meta.dirname, '../..')
 
-export type LockedPackage = {
+interface LockedPackage {
   version?: string
   resolved?: string
   optional?: boolean
   devOptional?: boolean
   peer?: boolean
-  link?: boolean
 }
 
-export type LockedPackages = Record<string, LockedPackage>
+type LockedPackages = Record<string, LockedPackage>
 
 /**
  * Compares the installed packages with the lock file. File times are not used, because a checkout
  * or a copy resets them.
- * @param wanted `packages` of package-lock.json, or null if that file is
- * missing
- * @param installed `packages` of npm's lock file inside node_modules, or
- * null if that file is missing
+ * @param wanted `packages` of package-lock.json, or null if that file is missing
+ * @param installed the same of npm's lock file inside node_modules
  * @returns true if nothing needs to be installed
  */
 export function isInstalled(wanted: LockedPackages | null, installed: LockedPackages | null): boolean {
@@ -39,8 +35,8 @@ export function isInstalled(wanted: LockedPackages | null, installed: LockedPack
 
 function readPackages(file: string): LockedPackages | null {
   try {
-    const lock: unknown = JSON.parse(readFileSync(file, 'utf8'))
-    return (lock as { packages?: LockedPackages }).packages ?? null
+    const lock = JSON.parse(readFileSync(file, 'utf8')) as { packages?: LockedPackages }
+    return lock.packages ?? null
   } catch {
     return null
   }
@@ -85,5 +81,5 @@ export async function ensureInstalled() {
 /** Returns the command for the npm that started this script, or else for the npm on the PATH. */
 function npmCommand(): string[] {
   const running = process.env.npm_execpath
-  return running?.endsWith('.js') && /npm-cli\.js$/.test(running) ? [process.execPath, running] : ['npm']
+  return running?.endsWith('npm-cli.js') ? [process.execPath, running] : ['npm']
 }

@@ -4,6 +4,7 @@
  */
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import type { Plugin } from 'vite'
 import { isStale } from './freshness.ts'
 import { bundleForNode } from './nodeBundle.ts'
 import { ensurePageBuilt } from './buildPage.ts'
@@ -30,9 +31,9 @@ const folder = join(root, '.cache', 'programs')
  * Replaces `import.meta.url` with the URL of the source file, so that relative paths still resolve
  * in the bundle.
  */
-const sourceUrlPlugin = {
+const sourceUrlPlugin: Plugin = {
   name: 'own-addresses',
-  transform: (code: string, id: string) =>
+  transform: (code, id) =>
     code.includes('import.meta.url')
       ? { code: code.replaceAll('import.meta.url', JSON.stringify(pathToFileURL(id).href)), map: null }
       : null
@@ -49,13 +50,7 @@ let ready: Promise<void> | undefined
 
 async function prepare() {
   ensurePageBuilt('npm run build')
-  if (
-    isStale(
-      join(folder, 'server.mjs'),
-      SOURCES.map(name => join(root, name))
-    )
-  )
-    await buildPrograms()
+  if (isStale(join(folder, 'server.mjs'), SOURCES)) await buildPrograms()
 }
 
 /**

@@ -28,18 +28,8 @@ export function installFromConda(name: string, version: string, platform: 'win-6
 
   console.error(`Installing ${name} ${version} from conda-forge into ${folder} …`)
   rmSync(folder, { recursive: true, force: true })
-  const channel = ['--override-channels', '--channel', 'conda-forge']
-  const args = [
-    'create',
-    '--yes',
-    '--quiet',
-    '--prefix',
-    folder,
-    ...channel,
-    '--platform',
-    platform,
-    `${name}=${version}`
-  ]
+  const source = ['--override-channels', '--channel', 'conda-forge', '--platform', platform]
+  const args = ['create', '--yes', '--quiet', '--prefix', folder, ...source, `${name}=${version}`]
   const { status } = spawnSync(micromamba, args, { stdio: ['ignore', process.stderr, process.stderr] })
   if (status !== 0)
     throw new Error(

@@ -19,7 +19,10 @@ import { copyCheckout, installPackage, WINDOWS_CHECKOUT } from './windowsFolders
 import { onDriveZ, Wine } from './wine.ts'
 import type { Count } from '../test/testResults.ts'
 
-export type PartResult = { count: Count; replayCommands: string[] }
+interface PartResult {
+  count: Count
+  replayCommands: string[]
+}
 
 const COMMAND = 'npm run test:windows --'
 const NODE_VERSION = '26'

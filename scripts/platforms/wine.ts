@@ -8,15 +8,12 @@ import { exitCodeFor } from '../../server/cli/process/stopSignals.ts'
 /** How often new output is copied from the log to the terminal. */
 const FOLLOW_INTERVAL_MS = 500
 
-/**
- * Wine shows the whole file system as drive Z.
- * @param path an absolute path
- */
+/** Spells an absolute path for Wine, which shows the whole file system as drive Z. */
 export const onDriveZ = (path: string) => `Z:${path.replaceAll('/', '\\')}`
 
 /**
  * Prints what is appended to a file.
- * @returns prints the rest, and stops
+ * @returns a function that prints the rest and stops
  */
 function follow(file: string): () => void {
   let printedBytes = 0
@@ -32,19 +29,24 @@ function follow(file: string): () => void {
   }
 }
 
+interface RunOptions {
+  cwd: string
+  timeoutMs: number
+  env?: Record<string, string>
+}
+
 export class Wine {
   readonly nodeFolder: string
   readonly driveC: string
-  #program
-  #prefix
-  #env
-  #path
+  readonly #program: string
+  readonly #prefix: string
+  readonly #env: NodeJS.ProcessEnv
+  readonly #path: string[]
 
   /**
    * @param program Wine's executable
    * @param prefix the folder for Wine's drive C and registry
-   * @param folders the folder of `node.exe`, and one with other
-   * programs for Windows' PATH
+   * @param folders the folder of `node.exe`, and one with other programs for Windows' PATH
    */
   constructor(program: string, prefix: string, { node, tools }: { node: string; tools: string }) {
     this.#program = program
@@ -80,10 +82,7 @@ export class Wine {
    * Runs Node with the PATH that `npm run` would give it, and prints its output. Every process of the
    * prefix ends with it.
    */
-  async runNode(
-    args: string[],
-    { cwd, timeoutMs, env = {} }: { cwd: string; timeoutMs: number; env?: Record<string, string> }
-  ): Promise<{ ok: boolean; output: string }> {
+  async runNode(args: string[], { cwd, timeoutMs, env = {} }: RunOptions): Promise<{ ok: boolean; output: string }> {
     // Windows' Node fails with EBADF when it writes to a Unix pipe, so the output goes through a file.
     const log = join(this.#prefix, 'output.log')
     const descriptor = openSync(log, 'w')

@@ -1,13 +1,11 @@
 /** Runs the programs of an installed package in a home folder of their own. */
 import { spawn } from 'node:child_process'
 import { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'
-import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { askToStop } from '../../server/cli/process/stopSignals.ts'
-import type { AddressInfo } from 'node:net'
-import type { SpawnOptions } from 'node:child_process'
+import type { ChildProcess, SpawnOptions } from 'node:child_process'
 
 /** The longest wait for anything. It exists only to end a step that hangs. */
 export const TIMEOUT_MS = 120_000
@@ -28,20 +26,9 @@ export async function waitFor<T>(what: string, read: () => T | Promise<T>): Prom
   throw new Error(`Timed out waiting for ${what}.`)
 }
 
-/** @returns a loopback port that was free a moment ago */
-export function freePort(): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const server = createServer().on('error', reject)
-    server.listen(0, '127.0.0.1', () => {
-      const { port } = server.address() as AddressInfo
-      server.close(() => resolve(port))
-    })
-  })
-}
-
 export class Program {
-  #child
-  #log
+  readonly #child: ChildProcess
+  readonly #log: string
 
   /**
    * Starts Node with an IPC channel, because on Windows no signal asks a process to stop.
@@ -71,10 +58,7 @@ export class Program {
     })
   }
 
-  /**
-   * @param code the expected exit code
-   * @returns the output
-   */
+  /** Waits for this exit code, and returns the output. */
   async exits(code: number): Promise<string> {
     await waitFor('the program to exit', () => this.hasExited)
     const actual = this.#child.exitCode ?? this.#child.signalCode
@@ -94,13 +78,13 @@ export class Program {
 }
 
 export class Installation {
-  #top = mkdtempSync(join(tmpdir(), 'quorumble-smoke-'))
+  readonly #top = mkdtempSync(join(tmpdir(), 'quorumble-smoke-'))
   /** The working folder of the programs, under which they also find their default data folder. */
-  home = join(this.#top, HOME_NAME)
-  programs: Program[] = []
+  readonly home = join(this.#top, HOME_NAME)
+  readonly programs: Program[] = []
+  /** The package's own folder in `node_modules`. */
   readonly folder: string
 
-  /** @param folder the package's own folder in `node_modules` */
   constructor(folder: string) {
     this.folder = folder
     mkdirSync(this.home)

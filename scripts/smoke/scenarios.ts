@@ -5,15 +5,16 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { request as httpRequest } from 'node:http'
 import { join } from 'node:path'
 import { text as readText } from 'node:stream/consumers'
-import { freePort, TIMEOUT_MS, waitFor } from './installation.ts'
+import { findFreePort } from '#platform/server/freePort'
+import { TIMEOUT_MS, waitFor } from './installation.ts'
 import type { Installation, Program } from './installation.ts'
-import type { ClassBoard, ClassUpdate, TeacherCommand } from '../../src/shared/classroom/classroom'
-import type { Status } from '../../src/shared/views/status'
-import type { TestnetSummary } from '../../server/testnet/commandOutput'
+import type { ClassBoard, ClassUpdate, TeacherCommand } from '#shared/classroom/classroom'
+import type { Status } from '#shared/views/status'
+import type { TestnetSummary } from '#server/testnet/commandOutput'
 import type { IncomingMessage } from 'node:http'
 
 /** Each may rely on those before it. */
-export type Steps = Record<string, () => Promise<unknown>>
+type Steps = Record<string, () => Promise<unknown>>
 
 /** With the server, this many students make four validators, so neither half of a split is a quorum. */
 const STUDENTS = 3
@@ -24,7 +25,7 @@ const STUDENTS = 3
  */
 async function request(url: string, body?: object) {
   const options = { method: body ? 'POST' : 'GET', agent: false, signal: AbortSignal.timeout(TIMEOUT_MS) }
-  const response: IncomingMessage = await new Promise((resolve, reject) => {
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
     httpRequest(url, options, resolve).on('error', reject).end(JSON.stringify(body))
   })
   const text = await readText(response)
@@ -32,8 +33,7 @@ async function request(url: string, body?: object) {
   return { text, type: response.headers['content-type'] ?? '' }
 }
 
-const requestJson = async (url: string, body?: object): Promise<unknown> =>
-  JSON.parse((await request(url, body)).text) as unknown
+const requestJson = async (url: string, body?: object): Promise<unknown> => JSON.parse((await request(url, body)).text)
 
 const statusAt = async (url: string) => (await requestJson(`${url}/api/status`)) as Status
 
@@ -50,7 +50,7 @@ async function startServer(installation: Installation, port: number) {
 }
 
 async function server(installation: Installation): Promise<Steps> {
-  const port = await freePort()
+  const port = await findFreePort()
   const url = `http://127.0.0.1:${port}`
   let running: Program
   return {
@@ -65,7 +65,7 @@ async function server(installation: Installation): Promise<Steps> {
     },
     'finalises blocks': () => nextFinalBlock(url),
     'keeps a second server out of its data folder': async () =>
-      assert.match(await installation.quorumble('--port', String(await freePort())).exits(1), /in use/),
+      assert.match(await installation.quorumble('--port', String(await findFreePort())).exits(1), /in use/),
     'keeps a second server off its port': async () =>
       assert.match(await installation.quorumble('--port', String(port), '--data', 'other').exits(1), /--port \d+/),
     'resumes its chain after it is killed': async () => {
@@ -94,7 +94,7 @@ function greeting(networkId: string, name: string, code: string | undefined) {
 }
 
 async function classroom(installation: Installation): Promise<Steps> {
-  const port = await freePort()
+  const port = await findFreePort()
   const url = `http://127.0.0.1:${port}`
   let running: Program
   let teacher = ''
@@ -156,8 +156,7 @@ async function classroom(installation: Installation): Promise<Steps> {
 function testnet(installation: Installation): Steps {
   const runOnce = async (resumed: boolean) => {
     const running = installation.quorumble('testnet', '--port', '0', '--data', 'chain', '--json')
-    const printed: unknown = JSON.parse(await running.printed(/^\{.*\}$/m))
-    const summary = printed as TestnetSummary
+    const summary = JSON.parse(await running.printed(/^\{.*\}$/m)) as TestnetSummary
     assert.equal(summary.resumed, resumed)
     await nextFinalBlock(summary.url.replace(/\/$/, ''))
     await running.stop()
