@@ -119,22 +119,19 @@ async function visitTwice(browser: Browser, site: string, server: string, length
 
 async function newcomerRows(server: string): Promise<Row[]> {
   const options = await launchOptions([`--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`])
-  const [browser, site] = await Promise.all([chromium.launch(options), startUserSite()])
+  await using browser = await chromium.launch(options)
+  await using site = await startUserSite()
   const rows: Row[] = []
   const cases = SITES.flatMap(each => LENGTHS.map(length => ({ ...each, length })))
   let firstMs: number | null = null
-  try {
-    for (const { host, verifier, length } of cases) {
-      const all: Visit[][] = []
-      while (all.length < NEWCOMERS) all.push(await visitTwice(browser, `http://${host}:${site.port}/`, server, length))
-      for (const [i, who] of ['a newcomer', 'a returning tab'].entries()) {
-        const [ms, bytes] = (['ms', 'bytes'] as const).map(field => median(all.map(visits => visits[i]![field])))
-        const what = `${formatNumber(length)} messages, ${who} (${verifier}, ${formatNumber(bytes! / 1024)} KiB of replies)`
-        rows.push({ what, absolute: formatDuration(ms!), ratio: formatRatio(ms! / (firstMs ??= ms!)) })
-      }
+  for (const { host, verifier, length } of cases) {
+    const all: Visit[][] = []
+    while (all.length < NEWCOMERS) all.push(await visitTwice(browser, `http://${host}:${site.port}/`, server, length))
+    for (const [i, who] of ['a newcomer', 'a returning tab'].entries()) {
+      const [ms, bytes] = (['ms', 'bytes'] as const).map(field => median(all.map(visits => visits[i]![field])))
+      const what = `${formatNumber(length)} messages, ${who} (${verifier}, ${formatNumber(bytes! / 1024)} KiB of replies)`
+      rows.push({ what, absolute: formatDuration(ms!), ratio: formatRatio(ms! / (firstMs ??= ms!)) })
     }
-  } finally {
-    await Promise.all([browser.close(), site.stop()])
   }
   return rows
 }

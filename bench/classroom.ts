@@ -145,41 +145,37 @@ async function pollMilestones(
 }
 
 async function measureClass(size: number): Promise<Row[]> {
-  const server = await startServer()
-  const [browser, projectorBrowser] = await Promise.all([launchBrowser(), launchBrowser()])
-  try {
-    const projector = await openPage(
-      await projectorBrowser.newContext({ viewport: { width: 1280, height: 720 } }),
-      await projectorUrlOf(server)
-    )
-    await projector.getByRole('heading', { name: 'No students have joined yet.' }).waitFor()
-    const link = invitationUrl(`${server.url}/`, (await fetchClass(server)).invitation!.secret)
-    const students: Student[] = []
-    const endsAt = performance.now() + TIMEOUT_MS
-    const watched = pollMilestones(server, students, size, endsAt)
-    while (students.length < size && performance.now() < endsAt)
-      students.push(await joinClass(browser, link, projector, `Student ${students.length + 1}`, endsAt))
-    await watched
-    const rows = MILESTONES.map((milestone): Row => {
-      const all = students.flatMap(({ reached }) => reached[milestone] ?? [])
-      const missing = all.length === size ? '' : `, ${size - all.length} timed out after ${TIMEOUT_MS / 1000} s`
-      return {
-        what: `${size} tabs: ${MILESTONE_LABELS[milestone]} (median, slowest)${missing}`,
-        absolute: `${formatDuration(median(all))}, ${formatDuration(Math.max(...all))}`,
-        ratio: formatRatio(median(all) / TARGETS_MS[milestone])
-      }
-    })
-    const used = await measureCores(browser)
-    const bytes = await measureMemory(browser)
-    return [
-      ...rows,
-      { what: '  CPU per background tab, cores', absolute: formatNumber(used / size), ratio: '' },
-      { what: '  memory per tab', absolute: `${formatNumber(bytes / size / 2 ** 20)} MiB`, ratio: '' }
-    ]
-  } finally {
-    await Promise.all([browser.close(), projectorBrowser.close()])
-    await server.stop()
-  }
+  await using server = await startServer()
+  await using browser = await launchBrowser()
+  await using projectorBrowser = await launchBrowser()
+  const projector = await openPage(
+    await projectorBrowser.newContext({ viewport: { width: 1280, height: 720 } }),
+    await projectorUrlOf(server)
+  )
+  await projector.getByRole('heading', { name: 'No students have joined yet.' }).waitFor()
+  const link = invitationUrl(`${server.url}/`, (await fetchClass(server)).invitation!.secret)
+  const students: Student[] = []
+  const endsAt = performance.now() + TIMEOUT_MS
+  const watched = pollMilestones(server, students, size, endsAt)
+  while (students.length < size && performance.now() < endsAt)
+    students.push(await joinClass(browser, link, projector, `Student ${students.length + 1}`, endsAt))
+  await watched
+  const rows = MILESTONES.map((milestone): Row => {
+    const all = students.flatMap(({ reached }) => reached[milestone] ?? [])
+    const missing = all.length === size ? '' : `, ${size - all.length} timed out after ${TIMEOUT_MS / 1000} s`
+    return {
+      what: `${size} tabs: ${MILESTONE_LABELS[milestone]} (median, slowest)${missing}`,
+      absolute: `${formatDuration(median(all))}, ${formatDuration(Math.max(...all))}`,
+      ratio: formatRatio(median(all) / TARGETS_MS[milestone])
+    }
+  })
+  const used = await measureCores(browser)
+  const bytes = await measureMemory(browser)
+  return [
+    ...rows,
+    { what: '  CPU per background tab, cores', absolute: formatNumber(used / size), ratio: '' },
+    { what: '  memory per tab', absolute: `${formatNumber(bytes / size / 2 ** 20)} MiB`, ratio: '' }
+  ]
 }
 
 /**
@@ -197,26 +193,20 @@ async function startFakeStudent(server: RunningServer, name: string): Promise<()
 }
 
 async function measureProjector(count: number): Promise<Row> {
-  const server = await startServer()
-  const projectorBrowser = await launchBrowser()
-  const stopFunctions: (() => void)[] = []
-  try {
-    const projector = await openPage(
-      await projectorBrowser.newContext({ viewport: { width: 1280, height: 720 } }),
-      await projectorUrlOf(server)
-    )
-    for (let i = 0; i < count; i++) stopFunctions.push(await startFakeStudent(server, `Student ${i + 1}`))
-    await projector.getByRole('heading', { name: `${count} students are here.` }).waitFor()
-    const used = await measureCores(projectorBrowser)
-    return {
-      what: `projector CPU with ${count} fake students, cores`,
-      absolute: formatNumber(used),
-      ratio: formatRatio(used / PROJECTOR_TARGET_CORES)
-    }
-  } finally {
-    for (const end of stopFunctions) end()
-    await projectorBrowser.close()
-    await server.stop()
+  await using server = await startServer()
+  await using projectorBrowser = await launchBrowser()
+  using students = new DisposableStack()
+  const projector = await openPage(
+    await projectorBrowser.newContext({ viewport: { width: 1280, height: 720 } }),
+    await projectorUrlOf(server)
+  )
+  for (let i = 0; i < count; i++) students.defer(await startFakeStudent(server, `Student ${i + 1}`))
+  await projector.getByRole('heading', { name: `${count} students are here.` }).waitFor()
+  const used = await measureCores(projectorBrowser)
+  return {
+    what: `projector CPU with ${count} fake students, cores`,
+    absolute: formatNumber(used),
+    ratio: formatRatio(used / PROJECTOR_TARGET_CORES)
   }
 }
 

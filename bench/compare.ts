@@ -103,8 +103,7 @@ function measure(family: string, mode: number, experiment: Experiment): Row {
       sent: ({ message }) => void (bytes += message.bytes.length),
       event(node, event, now) {
         if (event.kind !== 'final') return
-        const nodes = finalisedBy.get(event.height) ?? new Set()
-        finalisedBy.set(event.height, nodes)
+        const nodes = finalisedBy.getOrInsert(event.height, new Set())
         if (nodes.has(node)) return
         nodes.add(node)
         const { core } = simulation.nodes[node]!

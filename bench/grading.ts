@@ -36,7 +36,7 @@ export function grading({ submissions = '100' }: { submissions?: string }): Repo
   const command = join(import.meta.dirname, '../server/cli/command.ts')
   const passes = ['first pass', 'second pass'].map(what => {
     const startedAt = performance.now()
-    const args = [...process.execArgv, command, 'check', zip, '--exercise', 'majority', '--seed', '1']
+    const args = [command, 'check', zip, '--exercise', 'majority', '--seed', '1']
     const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
     if (stdout === '') throw new Error(stderr)
     return {

@@ -56,14 +56,11 @@ async function visitTwice(site: string, server: string): Promise<Visit[]> {
 }
 
 async function measureRoom(name: string, options: ServerOptions, minHeight: number): Promise<Row[]> {
-  const [server, site] = await Promise.all([startServer(options), startUserSite()])
+  await using server = await startServer(options)
+  await using site = await startUserSite()
   const profiles: Visit[][] = []
-  try {
-    // The first profile is not counted, because it waits for a final block and for the server to compress the module.
-    for (let i = 0; i <= PROFILES; i++) profiles.push(await visitTwice(`http://localhost:${site.port}/`, server.url))
-  } finally {
-    await Promise.all([server.stop(), site.stop()])
-  }
+  // The first profile is not counted, because it waits for a final block and for the server to compress the module.
+  for (let i = 0; i <= PROFILES; i++) profiles.push(await visitTwice(`http://localhost:${site.port}/`, server.url))
   if (profiles.flat().some(({ height }) => height < minHeight)) throw new Error('a page did not reach the newest block')
   const medianOf = (index: number, field: 'ms' | 'bytes') => median(profiles.slice(1).map(each => each[index]![field]))
   return ['first visit', 'return visit'].map((visit, index) => ({

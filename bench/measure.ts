@@ -12,15 +12,13 @@ const MAX_ROUNDS = 400
 /** Untimed rounds that let the JIT compiler optimise the hot loops. */
 const WARM_UP_ROUNDS = 2
 
-const nowMs = (): number => Number(process.hrtime.bigint()) / 1e6
-
 /**
  * Returns the middle value, or the mean of the two middle values for an even count.
  * @throws RangeError if `values` is empty
  */
 export function median(values: readonly number[]): number {
   if (values.length === 0) throw new RangeError('cannot take the median of an empty list')
-  const sorted = [...values].sort((a, b) => a - b)
+  const sorted = values.toSorted((a, b) => a - b)
   const middle = sorted.length >> 1
   return sorted.length % 2 === 1 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2
 }
@@ -29,13 +27,13 @@ export function median(values: readonly number[]): number {
  * Background load only adds time, so faster rounds are more accurate. The minimum is not used,
  * because the fastest round may have avoided garbage collection.
  */
-const lowerQuartile = (times: readonly number[]): number => [...times].sort((a, b) => a - b)[times.length >> 2]!
+const lowerQuartile = (times: readonly number[]): number => times.toSorted((a, b) => a - b)[times.length >> 2]!
 
 /** @returns the wall-clock time of one call, in ms */
 export function timeOnce(run: () => void): number {
-  const started = nowMs()
+  const started = performance.now()
   run()
-  return nowMs() - started
+  return performance.now() - started
 }
 
 /**
@@ -46,8 +44,8 @@ export function timeOnce(run: () => void): number {
 export function timeInterleaved(candidates: readonly (() => void)[], budgetMs: number): number[] {
   for (let round = 0; round < WARM_UP_ROUNDS; round++) for (const candidate of candidates) candidate()
   const times = candidates.map((): number[] => [])
-  const until = nowMs() + budgetMs
-  for (let round = 0; round < MAX_ROUNDS && (round < MIN_ROUNDS || nowMs() < until); round++) {
+  const until = performance.now() + budgetMs
+  for (let round = 0; round < MAX_ROUNDS && (round < MIN_ROUNDS || performance.now() < until); round++) {
     candidates.forEach((candidate, i) => times[i]!.push(timeOnce(candidate)))
   }
   return times.map(lowerQuartile)
@@ -69,13 +67,13 @@ export async function timeInterleavedAsync(
     await before(-1 - round)
     for (const candidate of candidates) await candidate()
   }
-  const until = nowMs() + budgetMs
-  for (let round = 0; round < MAX_ROUNDS && (round < MIN_ROUNDS || nowMs() < until); round++) {
+  const until = performance.now() + budgetMs
+  for (let round = 0; round < MAX_ROUNDS && (round < MIN_ROUNDS || performance.now() < until); round++) {
     await before(round)
     for (const [i, candidate] of candidates.entries()) {
-      const started = nowMs()
+      const started = performance.now()
       await candidate()
-      times[i]!.push(nowMs() - started)
+      times[i]!.push(performance.now() - started)
     }
   }
   return times.map(lowerQuartile)

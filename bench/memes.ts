@@ -85,37 +85,32 @@ async function timeDrawing(page: Page): Promise<number[]> {
 export async function memes({ tabs = String(DEFAULT_TABS) }: { tabs?: string | undefined }): Promise<Report> {
   const count = Number(tabs)
   if (!Number.isInteger(count) || count < 2) throw new Error(`--tabs must be a whole number from 2, not "${tabs}".`)
-  const browser = await launchBrowser()
-  const server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
-  try {
-    const context = await browser.newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce' })
-    const pages = await Promise.all(Array.from({ length: count }, () => joinTab(context, server.url, 'unseen')))
-    for (const page of pages)
-      await waitForStatus(page, 'a registered node', each => each.reasonCode === 'eligible', BLOCKS_MS)
-    const [author, ...viewers] = pages as [Page, ...Page[]]
-    await showTab(author)
-    const latencies = await timeDeliveries(author, viewers)
-    const tasks = await timeDrawing(author)
+  await using browser = await launchBrowser()
+  await using server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
+  const context = await browser.newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce' })
+  const pages = await Promise.all(Array.from({ length: count }, () => joinTab(context, server.url, 'unseen')))
+  for (const page of pages)
+    await waitForStatus(page, 'a registered node', each => each.reasonCode === 'eligible', BLOCKS_MS)
+  const [author, ...viewers] = pages as [Page, ...Page[]]
+  await showTab(author)
+  const latencies = await timeDeliveries(author, viewers)
+  const tasks = await timeDrawing(author)
 
-    const intervalMs = server.intervalMs!
-    const timeRow = (what: string, ms: number) => ({
-      what,
-      absolute: formatDuration(ms),
-      ratio: formatRatio(ms / intervalMs)
-    })
-    const longest = tasks.length === 0 ? `under ${LONG_TASK_MS} ms` : formatDuration(Math.max(...tasks))
-    return {
-      title: `Memes: ${count} tabs, a block every ${formatDuration(intervalMs)}`,
-      ratioOf: 'block intervals',
-      rows: [
-        timeRow(`delivery to a gallery, median of ${latencies.length}`, median(latencies)),
-        timeRow('delivery to a gallery, 95th percentile', latencies[Math.floor(latencies.length * 0.95)]!),
-        { what: `drawing, main-thread tasks over ${LONG_TASK_MS} ms`, absolute: String(tasks.length), ratio: '' },
-        { what: 'drawing, longest main-thread task', absolute: longest, ratio: '' }
-      ]
-    }
-  } finally {
-    await browser.close()
-    await server.stop()
+  const intervalMs = server.intervalMs!
+  const timeRow = (what: string, ms: number) => ({
+    what,
+    absolute: formatDuration(ms),
+    ratio: formatRatio(ms / intervalMs)
+  })
+  const longest = tasks.length === 0 ? `under ${LONG_TASK_MS} ms` : formatDuration(Math.max(...tasks))
+  return {
+    title: `Memes: ${count} tabs, a block every ${formatDuration(intervalMs)}`,
+    ratioOf: 'block intervals',
+    rows: [
+      timeRow(`delivery to a gallery, median of ${latencies.length}`, median(latencies)),
+      timeRow('delivery to a gallery, 95th percentile', latencies[Math.floor(latencies.length * 0.95)]!),
+      { what: `drawing, main-thread tasks over ${LONG_TASK_MS} ms`, absolute: String(tasks.length), ratio: '' },
+      { what: 'drawing, longest main-thread task', absolute: longest, ratio: '' }
+    ]
   }
 }

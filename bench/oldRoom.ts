@@ -5,7 +5,7 @@
  *
  * The results are CPU times from /proc, so this runs on Linux only.
  */
-import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { mkdtempDisposable, readFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -138,14 +138,13 @@ function rowsOf(who: string, usages: Usage[]): Row[] {
 export async function oldRoom(options: { visitors?: string; blocks?: string }): Promise<Report> {
   const visitors = Number(options.visitors ?? DEFAULT_VISITORS)
   const blocks = Number(options.blocks ?? DEFAULT_BLOCKS)
-  const folder = await mkdtemp(join(tmpdir(), 'quorumble-old-room-'))
+  await using folder = await mkdtempDisposable(join(tmpdir(), 'quorumble-old-room-'))
   const rooms: Room[] = []
-  let windows: Windows | null = null
   try {
-    rooms.push(await openRoom(join(folder, 'new'), 0))
-    rooms.push(await openRoom(join(folder, 'old'), visitors))
+    rooms.push(await openRoom(join(folder.path, 'new'), 0))
+    rooms.push(await openRoom(join(folder.path, 'old'), visitors))
     const alone = await Promise.all(rooms.map(room => measure(room, blocks)))
-    windows = await Windows.open()
+    await using windows = await Windows.open()
     const downloads: number[] = []
     for (const [i, room] of rooms.entries())
       downloads.push((await joinWithTab(room, windows, `room-${i}.localhost`)) / 1e6)
@@ -162,8 +161,6 @@ export async function oldRoom(options: { visitors?: string; blocks?: string }): 
       ]
     }
   } finally {
-    await windows?.close()
     await Promise.all(rooms.map(({ server }) => server.stop()))
-    await rm(folder, { recursive: true })
   }
 }

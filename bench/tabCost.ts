@@ -73,35 +73,30 @@ async function openRoom(windows: Windows, url: string): Promise<Page[]> {
 }
 
 export async function tabCost(): Promise<Report> {
-  const server = await startServer({ env: { QUORUMBLE_BLOCK_INTERVAL: String(BLOCK_INTERVAL_MS) } })
-  const windows = await Windows.open()
-  try {
-    const pages = await openRoom(windows, server.url)
-    const rows: Row[] = []
-    for (const condition of ['seen', 'hidden'] as const) {
-      await windows.setVisible(condition === 'seen')
-      await sleep(SETTLE_MS)
-      const before = await status(pages[0]!)
-      const { wallMs, parts } = await measure(windows)
-      const after = await status(pages[0]!)
-      const cores = (ms: number) => formatNumber(ms / wallMs / TABS)
-      const blocks = after.finalHeight - before.finalHeight
-      const total = [...parts.values()].reduce((sum, ms) => sum + ms, 0)
-      rows.push({ what: `${condition}, ${blocks} blocks`, absolute: formatDuration(total), ratio: cores(total) })
-      for (const part of PARTS)
-        rows.push({
-          what: `  ${part}`,
-          absolute: formatDuration(parts.get(part) ?? 0),
-          ratio: cores(parts.get(part) ?? 0)
-        })
-    }
-    return {
-      title: `CPU per tab: ${TABS} tabs and a server, a block every ${BLOCK_INTERVAL_MS / 1000} s, ${MEASURED_MS / 1000} s per condition`,
-      ratioOf: 'cores per tab',
-      rows
-    }
-  } finally {
-    await windows.close()
-    await server.stop()
+  await using server = await startServer({ env: { QUORUMBLE_BLOCK_INTERVAL: String(BLOCK_INTERVAL_MS) } })
+  await using windows = await Windows.open()
+  const pages = await openRoom(windows, server.url)
+  const rows: Row[] = []
+  for (const condition of ['seen', 'hidden'] as const) {
+    await windows.setVisible(condition === 'seen')
+    await sleep(SETTLE_MS)
+    const before = await status(pages[0]!)
+    const { wallMs, parts } = await measure(windows)
+    const after = await status(pages[0]!)
+    const cores = (ms: number) => formatNumber(ms / wallMs / TABS)
+    const blocks = after.finalHeight - before.finalHeight
+    const total = [...parts.values()].reduce((sum, ms) => sum + ms, 0)
+    rows.push({ what: `${condition}, ${blocks} blocks`, absolute: formatDuration(total), ratio: cores(total) })
+    for (const part of PARTS)
+      rows.push({
+        what: `  ${part}`,
+        absolute: formatDuration(parts.get(part) ?? 0),
+        ratio: cores(parts.get(part) ?? 0)
+      })
+  }
+  return {
+    title: `CPU per tab: ${TABS} tabs and a server, a block every ${BLOCK_INTERVAL_MS / 1000} s, ${MEASURED_MS / 1000} s per condition`,
+    ratioOf: 'cores per tab',
+    rows
   }
 }

@@ -58,7 +58,7 @@ export class Windows {
     }
   }
 
-  close(): Promise<void> {
+  [Symbol.asyncDispose](): Promise<void> {
     return this.profile.remove()
   }
 }

@@ -63,24 +63,19 @@ function rows(what: string, timings: readonly Timing[]): Row[] {
 }
 
 export async function workbenchTab(): Promise<Report> {
-  const host = await startStaticServer()
-  const browser = await launchBrowser()
+  await using host = await startStaticServer()
+  await using browser = await launchBrowser()
   const [visits, searches]: [Timing[], Timing[]] = [[], []]
-  try {
-    for (let visit = 1; visit <= VISITS; visit++) {
-      const context = await browser.newContext()
-      await context.addInitScript(WATCH_TASKS)
-      const page = await openPage(context, `${host.url}${ADDRESS}`)
-      visits.push(await untilDrawn(page, 0))
-      if (visit === VISITS) {
-        await page.getByText('Search settings').click()
-        for (let seed = 1; seed <= SEEDS; seed++) searches.push(await attackFrom(page, seed))
-      }
-      await context.close()
+  for (let visit = 1; visit <= VISITS; visit++) {
+    const context = await browser.newContext()
+    await context.addInitScript(WATCH_TASKS)
+    const page = await openPage(context, `${host.url}${ADDRESS}`)
+    visits.push(await untilDrawn(page, 0))
+    if (visit === VISITS) {
+      await page.getByText('Search settings').click()
+      for (let seed = 1; seed <= SEEDS; seed++) searches.push(await attackFrom(page, seed))
     }
-  } finally {
-    await browser.close()
-    await host.stop()
+    await context.close()
   }
   return {
     title: 'Workbench: Raft’s Figure 8 bug in a tab',

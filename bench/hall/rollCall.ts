@@ -59,12 +59,8 @@ interface Run {
 const optionOf = (student: number, question: number): number => (student + question) % OPTIONS.length
 
 async function withServer<T>(options: ServerOptions, work: (server: RunningServer) => Promise<T>): Promise<T> {
-  const server = await startServer(options)
-  try {
-    return await work(server)
-  } finally {
-    await server.stop()
-  }
+  await using server = await startServer(options)
+  return await work(server)
 }
 
 /** Founds a room, and gives it past lessons in the oldest format, which every release opens. */

@@ -24,12 +24,8 @@ export const scriptOf = (student: number): string =>
   `${publicFile(`agents/${HOUSE_AGENTS[student % HOUSE_AGENTS.length]}.js`)}// Student ${student}\n`
 
 export async function withServer<T>(options: ServerOptions, work: (server: RunningServer) => Promise<T>): Promise<T> {
-  const server = await startServer({ ...options, program: PROGRAM, env: TEST_ENVIRONMENT })
-  try {
-    return await work(server)
-  } finally {
-    await server.stop()
-  }
+  await using server = await startServer({ ...options, program: PROGRAM, env: TEST_ENVIRONMENT })
+  return await work(server)
 }
 
 /** Returns a lesson that was `number` days before yesterday's, and in which everyone answered every question. */

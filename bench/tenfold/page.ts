@@ -18,21 +18,13 @@ import { sendAll, withLightNode } from './library.ts'
 type PageWork = (page: Page) => Promise<Times>
 
 async function withPage(url: string, work: PageWork, options: BrowserContextOptions = {}): Promise<Times> {
-  const browser = await launchBrowser()
-  try {
-    return await work(await openPage(await browser.newContext(options), url))
-  } finally {
-    await browser.close()
-  }
+  await using browser = await launchBrowser()
+  return await work(await openPage(await browser.newContext(options), url))
 }
 
 async function withAgentScreen(work: PageWork): Promise<Times> {
-  const site = await startStaticServer()
-  try {
-    return await withPage(`${site.url}#/agent`, work)
-  } finally {
-    await site.stop()
-  }
+  await using site = await startStaticServer()
+  return await withPage(`${site.url}#/agent`, work)
 }
 
 /**

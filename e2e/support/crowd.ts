@@ -3,10 +3,9 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import type { RunningServer } from './server.ts'
 
-const SCRIPT = fileURLToPath(new URL('../../scripts/test/fixtures/crowd.ts', import.meta.url))
+const SCRIPT = join(import.meta.dirname, '../../scripts/test/fixtures/crowd.ts')
 
 /**
  * @param flags the script's options, such as `--students`

@@ -6,12 +6,11 @@ import { execFile, spawn } from 'node:child_process'
 import { chmod, chown, mkdir, mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath, pathToFileURL } from 'node:url'
+import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { probePort } from './server.ts'
 import { scaleTimeout, waitFor } from './wait.ts'
-
-const root = fileURLToPath(new URL('../..', import.meta.url))
+import { root } from '#scripts/build/runCommand'
 
 /**
  * How the package is installed. The value `Containerfile` means running the npm commands from the

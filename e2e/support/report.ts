@@ -1,14 +1,13 @@
 /** Saves diagnostics when a spec fails, and reports the command that reruns it. */
 import { cp, mkdir, writeFile } from 'node:fs/promises'
 import { basename, dirname, join, relative } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { status } from './node.ts'
 import { consoleOf } from './page.ts'
 import { withinMs } from './wait.ts'
+import { root } from '#scripts/build/runCommand'
 
-const root = fileURLToPath(new URL('../..', import.meta.url))
 const results = join(root, 'test-results')
 
 /** How long a page, which may be frozen or dead, gets to return its diagnostics. */

@@ -3,9 +3,8 @@ import { execFileSync } from 'node:child_process'
 import { mkdtemp, readFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 
-export const sample = (name: string) => fileURLToPath(new URL(`../../vectors/released/${name}`, import.meta.url))
+export const sample = (name: string) => join(import.meta.dirname, `../../vectors/released/${name}`)
 
 /** @returns a new folder with the contents of the archive */
 export async function unpackSample(archive: string): Promise<string> {

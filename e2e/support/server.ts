@@ -4,12 +4,10 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { AS_TREE, signalTree } from '#scripts/build/processTree'
 import { programFile } from '#scripts/build/testPrograms'
 import { scaleBlockInterval, waitFor } from './wait.ts'
-
-const root = fileURLToPath(new URL('../..', import.meta.url))
+import { root } from '#scripts/build/runCommand'
 
 /** The timeout for the server to start, which may include building the page. */
 const START_TIMEOUT_MS = 120_000
@@ -50,7 +48,7 @@ export interface ServerOptions {
   program?: string
 }
 
-export interface RunningServer {
+export interface RunningServer extends AsyncDisposable {
   /** `http://127.0.0.1:<port>`, without a trailing slash. */
   readonly url: string
   readonly port: number
@@ -160,7 +158,18 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     if (!options.dataDir) await rm(dataDir, { recursive: true, force: true })
   }
   const changeRules = (rules: string) => void child.send(rules)
-  return { url, port, dataDir, pid: child.pid!, intervalMs, output, changeRules, kill, stop }
+  return {
+    url,
+    port,
+    dataDir,
+    pid: child.pid!,
+    intervalMs,
+    output,
+    changeRules,
+    kill,
+    stop,
+    [Symbol.asyncDispose]: stop
+  }
 }
 
 function collectOutput(child: ChildProcess): () => string {

@@ -3,10 +3,9 @@ import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { extname, join, normalize, sep } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { serverHeaders } from './serverHeaders.ts'
 
-const dist = fileURLToPath(new URL('../../dist', import.meta.url))
+const dist = join(import.meta.dirname, '../../dist')
 
 const PAGE = 'index.html'
 /** The files that name the assets folder. */
@@ -29,7 +28,7 @@ const CONTENT_TYPES: Record<string, string> = {
   '.webmanifest': 'application/manifest+json'
 }
 
-export interface StaticServer {
+export interface StaticServer extends AsyncDisposable {
   /** The URL of the page, with a trailing slash. */
   readonly url: string
   readonly port: number
@@ -86,7 +85,8 @@ export async function startStaticServer(options: HostOptions = {}): Promise<Stat
   const replaceWith = (html: string) => {
     otherPage = html
   }
-  return { url: `http://127.0.0.1:${port}${folder}`, port, missed, deployNewBuild, replaceWith, stop }
+  const url = `http://127.0.0.1:${port}${folder}`
+  return { url, port, missed, deployNewBuild, replaceWith, stop, [Symbol.asyncDispose]: stop }
 }
 
 /**

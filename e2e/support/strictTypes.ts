@@ -2,9 +2,8 @@
 import { execFile } from 'node:child_process'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 
-const TSC = fileURLToPath(new URL('../../node_modules/typescript/bin/tsc', import.meta.url))
+const TSC = join(import.meta.dirname, '../../node_modules/typescript/bin/tsc')
 
 /** Each expected error shows that a type has not silently become `any`. */
 const PROGRAM = `

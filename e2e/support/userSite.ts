@@ -9,7 +9,7 @@ export interface SiteFile {
   policy?: string
 }
 
-export interface UserSite {
+export interface UserSite extends AsyncDisposable {
   readonly port: number
   /** The files by their paths. A test may change them at any time. */
   readonly files: Map<string, SiteFile>
@@ -28,12 +28,9 @@ export async function startUserSite(): Promise<UserSite> {
     response.end(file?.text)
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
-  return {
-    port: (server.address() as AddressInfo).port,
-    files,
-    async stop() {
-      server.closeAllConnections()
-      await once(server.close(), 'close')
-    }
+  const stop = async () => {
+    server.closeAllConnections()
+    await once(server.close(), 'close')
   }
+  return { port: (server.address() as AddressInfo).port, files, stop, [Symbol.asyncDispose]: stop }
 }

@@ -2,7 +2,7 @@
  * Generates docs/reference/api.md, which describes each HTTP endpoint and shows a response from a
  * real server.
  */
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdtempDisposable, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { format } from 'oxfmt'
@@ -45,11 +45,11 @@ const PAGE_WIDTH = 120
 export async function collectApiExamples(
   others: readonly [Endpoint['id'], path: string][] = []
 ): Promise<ApiExample[]> {
-  const root = await mkdtemp(join(tmpdir(), 'quorumble-api-'))
-  const appFile = join(root, 'vote.html')
+  await using folder = await mkdtempDisposable(join(tmpdir(), 'quorumble-api-'))
+  const appFile = join(folder.path, 'vote.html')
   await writeFile(appFile, '<title>Vote</title><script type="module"></script>')
-  const options = { ...readOptions(['--data', root, '--app', appFile, '--block-interval', '500'], {})!, port: 0 }
-  const server = await startServer(options, openNode, join(root, 'no page'))
+  const options = { ...readOptions(['--data', folder.path, '--app', appFile, '--block-interval', '500'], {})!, port: 0 }
+  const server = await startServer(options, openNode, join(folder.path, 'no page'))
   const url = `http://127.0.0.1:${server.port}`
   const peer = await startNode({ join: url, name: 'Robo' })
   try {
@@ -129,7 +129,6 @@ export async function collectApiExamples(
   } finally {
     await peer.stop()
     await server.stop()
-    await rm(root, { recursive: true, force: true })
   }
 }
 

@@ -4,13 +4,11 @@
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { portableRelative } from '../build/portablePath.ts'
 import { ConstantReader } from './constantReader.ts'
 import { renderLimitsPage } from './limitsPage.ts'
-
-const root = fileURLToPath(new URL('../..', import.meta.url))
+import { root } from '../build/runCommand.ts'
 
 /** Constants in test code need no comment. */
 const SKIPPED = /\.test\.ts$|\/(contract|testing)\//

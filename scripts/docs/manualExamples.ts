@@ -1,8 +1,8 @@
 /** Finds the examples in a manual by their content, so that it reads any release's, wherever that kept its pages. */
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { findRelease } from '#e2e/support/release'
+import { root } from '../build/runCommand.ts'
 
 export interface Manual {
   /** The text of each page, by its path. */
@@ -75,8 +75,7 @@ function addBlock({ commands, files, consoleExamples }: Manual, language: string
   return files.get(name) === text
 }
 
-export const currentManual = (): Manual =>
-  readManual(fileURLToPath(new URL('../..', import.meta.url)), ['CHANGELOG.md', 'CONTRIBUTING.md'])
+export const currentManual = (): Manual => readManual(root, ['CHANGELOG.md', 'CONTRIBUTING.md'])
 
 /** Returns the manual of the release that `QUORUMBLE_RELEASE` names, or null if that is not set. */
 export const releasedManual = (): Manual | null => findRelease() && readManual(process.env['QUORUMBLE_RELEASE']!, [])

@@ -4,12 +4,11 @@
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { checkText } from '#app/i18n/node/connectionCheck'
 import { linkProblemText } from '#app/i18n/class/serverLink'
+import { root } from '../build/runCommand.ts'
 
-const root = fileURLToPath(new URL('../..', import.meta.url))
 const read = (path: string): string => readFileSync(join(root, path), 'utf8')
 
 /** The folders whose strings reach the page, the terminal or an HTTP response. */
@@ -32,7 +31,7 @@ const quotationsIn = (markdown: string): string[] =>
 
 /** An ellipsis stands for a value, such as an address. The other parts must be in one message. */
 function isShown(quotation: string): boolean {
-  const parts = quotation.split('…').map(part => part.trim().replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`))
+  const parts = quotation.split('…').map(part => RegExp.escape(part.trim()))
   const pattern = new RegExp(parts.join('.*'))
   return productText.some(line => pattern.test(line))
 }

@@ -1,6 +1,6 @@
 /** Takes screenshots and builds contact sheets for `npm run test:browsers -- --screenshots`. */
 import { execFile } from 'node:child_process'
-import { mkdir, mkdtemp, readdir, rm } from 'node:fs/promises'
+import { mkdir, mkdtempDisposable, readdir } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -52,16 +52,12 @@ export async function takeScreenshots(tab: Tab, folder: string, screen: string, 
 
 /** Returns those of the colours, written as `#RRGGBB`, that the browser has really drawn in the viewport. */
 export async function drawnColours(tab: Tab, colours: readonly string[]): Promise<string[]> {
-  const folder = await mkdtemp(join(tmpdir(), 'quorumble-screenshot-'))
-  const file = join(folder, 'viewport.png')
-  try {
-    await tab.screenshot(file)
-    const args = [file, '-depth', '8', '-unique-colors', 'txt:-']
-    const { stdout } = await promisify(execFile)(browserProgram('convert'), args, { maxBuffer: Infinity })
-    return colours.filter(colour => stdout.includes(colour))
-  } finally {
-    await rm(folder, { recursive: true })
-  }
+  await using folder = await mkdtempDisposable(join(tmpdir(), 'quorumble-screenshot-'))
+  const file = join(folder.path, 'viewport.png')
+  await tab.screenshot(file)
+  const args = [file, '-depth', '8', '-unique-colors', 'txt:-']
+  const { stdout } = await promisify(execFile)(browserProgram('convert'), args, { maxBuffer: Infinity })
+  return colours.filter(colour => stdout.includes(colour))
 }
 
 /** Puts the engines' screenshots of each screen side by side, in `<folder>/sheets`. */

@@ -6,14 +6,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { Readable } from 'node:stream'
-import { fileURLToPath } from 'node:url'
 import { browserProgram } from '#scripts/test/browserPrograms'
 import { readConsoleLine } from '../../support/pageErrors.ts'
 import { scaleTimeout, waitFor, withinMs } from '../../support/wait.ts'
 import { COMMAND_MS, SIZE_OF, type BrowserDriver, type LaunchOptions, type Size, type TabDriver } from './driver.ts'
 import { XDisplay } from './xDisplay.ts'
 
-const WINDOW_SCRIPT = fileURLToPath(new URL('webkitWindow.js', import.meta.url))
+const WINDOW_SCRIPT = join(import.meta.dirname, 'webkitWindow.js')
 const USER_AGENTS = {
   laptop:
     'Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/18.5 Safari/605.1.15',

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { waitFor } from '../../support/wait.ts'
 import { Host } from './host.ts'
 
-const SLOW_RADIO = fileURLToPath(new URL('slowRadio.mjs', import.meta.url))
+const SLOW_RADIO = fileURLToPath(new URL('slowRadio.ts', import.meta.url))
 /** Each slow radio uses three UDP ports of the router, from here upwards. */
 const FIRST_RADIO_PORT = 20_000
 const RADIO_START_MS = 20_000

@@ -81,31 +81,26 @@ export async function waitForPicture(page: Page, colours = STUDENTS.map(({ colou
 
 /** The class has its own server, which the pages reach by a name, as they would on a school's network. */
 export async function withClass(use: (screens: Screens) => Promise<void>): Promise<void> {
-  const server = await startServer()
-  const browser = await launchBrowser([`--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`])
+  await using server = await startServer()
+  await using browser = await launchBrowser([`--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`])
   async function open(url: string, device = {}): Promise<Page> {
     const page = await openPage(await browser.newContext(device), url.replace('127.0.0.1', INSECURE_HOST))
     page.setDefaultTimeout(TIMEOUT_MS)
     return page
   }
-  try {
-    const teacher = await open(await teacherUrlOf(server))
-    const projector = await open(`${server.url}/${await projectorHashOn(teacher)}`)
-    const screens: Screens = { teacher, projector, phones: [], open: path => open(server.url + path) }
-    const invitationHash = await invitationHashOf(server)
-    for (const { name, colour } of STUDENTS) {
-      const page = await open(`${server.url}/${invitationHash}`, PHONE)
-      await page.getByLabel('Your name, shown to the class').fill(name)
-      await press(page, `Join as ${name}`)
-      screens.phones.push({ page, colour })
-    }
-    await projector
-      .locator('.projector .state', { hasText: /^\W*voting/ })
-      .nth(STUDENTS.length - 1)
-      .waitFor()
-    await use(screens)
-  } finally {
-    await browser.close()
-    await server.stop()
+  const teacher = await open(await teacherUrlOf(server))
+  const projector = await open(`${server.url}/${await projectorHashOn(teacher)}`)
+  const screens: Screens = { teacher, projector, phones: [], open: path => open(server.url + path) }
+  const invitationHash = await invitationHashOf(server)
+  for (const { name, colour } of STUDENTS) {
+    const page = await open(`${server.url}/${invitationHash}`, PHONE)
+    await page.getByLabel('Your name, shown to the class').fill(name)
+    await press(page, `Join as ${name}`)
+    screens.phones.push({ page, colour })
   }
+  await projector
+    .locator('.projector .state', { hasText: /^\W*voting/ })
+    .nth(STUDENTS.length - 1)
+    .waitFor()
+  await use(screens)
 }

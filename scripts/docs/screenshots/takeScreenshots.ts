@@ -361,12 +361,11 @@ const { values } = parseFlags({
 const drawings = await drawingsIn(values.drawings)
 const camera = new Camera(join(root, '.cache', 'screenshots'), values.only?.split(',') ?? null)
 await mkdir(docsFolder, { recursive: true })
-const server = await startServer({
+await using server = await startServer({
   env: { QUORUMBLE_BLOCK_INTERVAL: String(BLOCK_INTERVAL_MS), QUORUMBLE_ANCHOR_AFTER: 'off' }
 })
-let browser: Browser | null = null
+await using browser = await launchBrowser()
 try {
-  browser = await launchBrowser()
   if (values.only === undefined) await recordClassAnimation(join(docsFolder, 'class.webp'))
   if (!values.moving) await captureAll(camera, browser, server)
 } finally {
@@ -374,6 +373,4 @@ try {
     await camera.finish(drawings)
     await updateDocumentedScreenshots(camera)
   }
-  await browser?.close()
-  await server.stop()
 }

@@ -1,11 +1,11 @@
-// @ts-check
 /**
  * Passes Ethernet frames between two UDP ports of the loopback address, late and in order. It stands in for the
  * kernel's netem, which many containers and virtual machines lack.
  *
- * Usage: node slowRadio.mjs PORT. The two ends send from PORT + 1 and PORT + 2. Each frame takes `DELAY_MS`.
+ * Usage: node slowRadio.ts PORT. The two ends send from PORT + 1 and PORT + 2. Each frame takes `DELAY_MS`.
  */
 import { createSocket } from 'node:dgram'
+import { setTimeout as sleep } from 'node:timers/promises'
 
 /** A message between two hosts passes two radios, and so takes 200 to 1,500 ms. */
 const DELAY_MS = { min: 100, max: 750 }
@@ -13,14 +13,11 @@ const DELAY_MS = { min: 100, max: 750 }
 const port = Number(process.argv[2])
 const socket = createSocket('udp4')
 
-/** @param {number} to */
-function laneTo(to) {
+function laneTo(to: number) {
   let previous = Promise.resolve()
-  /** @param {Buffer} frame */
-  return frame => {
+  return (frame: Buffer) => {
     const delayMs = DELAY_MS.min + Math.random() * (DELAY_MS.max - DELAY_MS.min)
-    const due = new Promise(resolve => void setTimeout(resolve, delayMs))
-    previous = Promise.all([previous, due]).then(() => socket.send(frame, to, '127.0.0.1'))
+    previous = Promise.all([previous, sleep(delayMs)]).then(() => socket.send(frame, to, '127.0.0.1'))
   }
 }
 
