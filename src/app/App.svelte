@@ -3,7 +3,7 @@
   import type { EventView } from '#shared/views/events'
   import { LOAD_FAILURE_EVENT } from '#shared/workers/client'
   import { webAssemblyProblem } from '#shared/workers/webAssembly'
-  import { t } from './i18n/index.ts'
+  import { commonText } from './i18n/index.ts'
   import { provideApp, type App, type Overlay } from './session/appContext.ts'
   import { updateTitleAndFavicon } from './shell/titleAndFavicon.ts'
   import { isCutOff } from './room/nodeCondition.ts'
@@ -161,7 +161,7 @@
   }}
 />
 
-<a class="skip" href="#main" onclick={event => (event.preventDefault(), main.focus())}>{t.skip}</a>
+<a class="skip" href="#main" onclick={event => (event.preventDefault(), main.focus())}>{commonText.skip}</a>
 <header class="head">
   <div class="bar">
     <a class="brand" href="#/" translate="no">
@@ -170,7 +170,7 @@
         <path d="M16 17V9M16 17l5 3" />
         <rect x="11.5" y="0.8" width="9" height="7.4" rx="2" />
       </svg>
-      {t.title}
+      {commonText.title}
     </a>
     <Nav />
     <button
@@ -178,8 +178,8 @@
       type="button"
       onclick={() => (overlay.open = 'help')}
       aria-haspopup="dialog"
-      aria-label={t.nav.help}
-      title={t.nav.help}
+      aria-label={commonText.nav.help}
+      title={commonText.nav.help}
     >
       <svg viewBox="0 0 24 24" width="20" height="20" aria-hidden="true">
         <path d={HELP_ICON} fill="none" stroke="currentColor" stroke-width="1.8" stroke-linecap="round" />
@@ -224,7 +224,7 @@
         <NoWebAssembly problem={wasmProblem} />
       {/await}
     {:else if session.tab.isRestarting && ['now', 'chain', 'block'].includes(route.screen)}
-      <h1 class="visually-hidden" tabindex="-1">{t.nav.sections.room}</h1>
+      <h1 class="visually-hidden" tabindex="-1">{commonText.nav.sections.room}</h1>
       <JoinPanel />
     {:else if route.screen === 'now' && !session.live && expectsClass()}
       {#await import('./class/joining/JoinClassScreen.svelte') then { default: JoinClass }}
@@ -235,12 +235,12 @@
     {:else if route.screen === 'now'}
       <LiveScreen />
     {:else if route.screen === 'unknown'}
-      <h1 tabindex="-1">{t.notFound.heading}</h1>
-      <p>{route.reason === 'bad-room-link' ? t.badRoomLink : t.notFound.text(route.path)}</p>
-      <p><a class="button" href="#/">{t.notFound.back}</a></p>
+      <h1 tabindex="-1">{commonText.notFound.heading}</h1>
+      <p>{route.reason === 'bad-room-link' ? commonText.badRoomLink : commonText.notFound.text(route.path)}</p>
+      <p><a class="button" href="#/">{commonText.notFound.back}</a></p>
     {:else}
       {#await SCREEN_LOADERS[screen]()}
-        <p class="muted">{t.loadingScreen}</p>
+        <p class="muted">{commonText.loadingScreen}</p>
       {:then { default: Screen }}
         <div class="screen" {@attach focusAfterNavigation}>
           <!--
@@ -264,7 +264,7 @@
   {#await DIALOGS[overlay.open]() then { default: Opened }}
     <Opened onclose={() => (overlay.open = null)} />
   {:catch}
-    <Dialog title={t.failed} onclose={() => (overlay.open = null)}>
+    <Dialog title={commonText.failed} onclose={() => (overlay.open = null)}>
       <LoadFailureNotice />
     </Dialog>
   {/await}

@@ -10,11 +10,24 @@ const app = fileURLToPath(new URL('../../../src/app', import.meta.url))
 /** These files hold code examples and the captions that become part of a published meme. */
 const DATA_FILES = ['lab/customRules/examples.ts', 'room/memes/art/templates.ts']
 
+/** Matches `classText as c` and `const c = classText.roster`. */
+const ABBREVIATED_TEXT = /\b\w+Text as \w{1,2}\b|\b(?:const|let) \w{1,2} = (?:\$derived\()?\w+Text\b/g
+
+const sources = readdirSync(app, { recursive: true, encoding: 'utf8' })
+  .map(path => path.replaceAll(sep, '/'))
+  .filter(path => /\.(ts|svelte)$/.test(path))
+
 describe('UI text', () => {
+  it('is not used under a name of one or two letters', () => {
+    const found = sources.flatMap(path =>
+      (readFileSync(join(app, path), 'utf8').match(ABBREVIATED_TEXT) ?? []).map(alias => `${path}: ${alias}`)
+    )
+    expect(found, 'Use the name that the catalogue exports').toEqual([])
+  })
+
   it('is defined only in the text catalogue, src/app/i18n', () => {
-    const files = readdirSync(app, { recursive: true, encoding: 'utf8' })
-      .map(path => path.replaceAll(sep, '/'))
-      .filter(path => /\.(ts|svelte)$/.test(path) && !/^i18n\/|(^|\/)testing\/|\.test\./.test(path))
+    const files = sources
+      .filter(path => !/^i18n\/|(^|\/)testing\/|\.test\./.test(path))
       .filter(path => !DATA_FILES.includes(path))
     const found = files.flatMap(path => {
       const find = path.endsWith('.svelte') ? textInComponent : textInScript

@@ -1,19 +1,19 @@
 <script lang="ts">
   import type { RoomApp } from '#shared/apps/apps'
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import { appText as text } from '../i18n/room/apps.ts'
   import { TAB_HREFS } from '../session/navigation/sections.ts'
   import { appView } from '../session/appView.svelte.ts'
 
   /** The bar above a running application. Its height is fixed, so that no text moves the application. */
   let { app }: { app: RoomApp } = $props()
-  const line = $derived(appView.line ?? { text: t.statusBar.restarting, tone: 'warn', button: null })
+  const line = $derived(appView.line ?? { text: commonText.statusBar.restarting, tone: 'warn', button: null })
 </script>
 
 <header data-tone={line.tone}>
   <a class="button plain" href={TAB_HREFS.apps} aria-label={text.all}>
     <svg viewBox="0 0 12 20" width="9" height="15" aria-hidden="true"><path d="M10 2l-8 8 8 8" /></svg>
-    {t.nav.tabs.apps}
+    {commonText.nav.tabs.apps}
   </a>
   <div class="text">
     <div class="title small">

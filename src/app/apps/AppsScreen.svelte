@@ -11,7 +11,7 @@
   import { untrack } from 'svelte'
   import { readTitle } from '#shared/apps/appTitle'
   import type { AppSource } from '#library/host/appSource'
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import { appText as text } from '../i18n/room/apps.ts'
   import { useApp } from '../session/appContext.ts'
   import { appHref, TRIAL_ID, type Route } from '../session/navigation/routes.ts'
@@ -105,7 +105,7 @@
     <NodeNeeded needsNode={text.needsNode} />
   </div>
 {:else}
-  <h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.apps}</h1>
+  <h1 class="visually-hidden" tabindex="-1">{commonText.nav.tabs.apps}</h1>
   {#if apps.isServerLost}
     <p class="caution" role="status">{text.listLost}</p>
   {:else if apps.items !== null && route.id !== null && route.id !== TRIAL_ID}
@@ -118,7 +118,7 @@
       {#each apps.items ?? [] as app (app.id)}
         <AppCard {app} canOpen={hasChannels} ontry={tryFile} />
       {:else}
-        <li class="muted">{t.loadingScreen}</li>
+        <li class="muted">{commonText.loadingScreen}</li>
       {/each}
     </ul>
   </section>

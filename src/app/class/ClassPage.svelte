@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
   import { namesOn, withTypedNames } from '#shared/classroom/typedNames'
-  import { classText as c } from '../i18n/class/classroom.ts'
+  import { classText } from '../i18n/class/classroom.ts'
   import { answerText } from '../i18n/class/answers.ts'
   import ScreenBoundary from '../ui/ScreenBoundary.svelte'
   import FailedPart from '../ui/FailedPart.svelte'
@@ -14,7 +14,7 @@
   import { connectionLostText } from './boardText.ts'
   import TeacherScreen from './teacher/TeacherScreen.svelte'
   import RewindSlider from './projector/RewindSlider.svelte'
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
 
   /**
    * The class pages that run without a node: the projector view (`#/class`), the teacher's screen
@@ -73,7 +73,7 @@
 
 <svelte:window onhashchange={() => location.reload()} />
 <svelte:head>
-  <title>{c.title} · {t.title}</title>
+  <title>{classText.title} · {commonText.title}</title>
 </svelte:head>
 <ScreenBoundary place={client?.board}>
   {#if view === 'teacher' && client?.board}
@@ -99,35 +99,41 @@
       advertised={client?.advertised ?? null}
       invitation={client?.invitation ?? null}
       isLost={client?.error != null}
-      notice={agoMs >= 1500 ? c.replayNotice(c.ago(agoMs)) : client?.error ? connectionLostText(shownBoard) : null}
+      notice={
+        agoMs >= 1500
+          ? classText.replayNotice(classText.ago(agoMs))
+          : client?.error
+            ? connectionLostText(shownBoard)
+            : null
+      }
     />
   {:else}
     <main class="message stack far">
-      <h1 tabindex="-1">{view === 'past' ? answerText.watching : c.title}</h1>
+      <h1 tabindex="-1">{view === 'past' ? answerText.watching : classText.title}</h1>
       <p role="status">
         {#if view === 'past'}
-          {c.noPast}
+          {classText.noPast}
         {:else if client?.error === 'teacher'}
-          {c.notTeacher}
+          {classText.notTeacher}
         {:else if client?.error === 'refused'}
           {client.refusal}
         {:else if client?.error === 'lost'}
-          {c.lost}
+          {classText.lost}
         {:else if client?.isOnBreak}
-          {c.noClassOpen}
+          {classText.noClassOpen}
         {:else}
-          {client?.error ? c.noServer : c.loading}
+          {client?.error ? classText.noServer : classText.loading}
         {/if}
       </p>
       <div class="actions">
-        <a class="button" href="#/">{c.mainPage}</a>
-        <a class="button" href="#/learn/teach">{c.howToTeach}</a>
+        <a class="button" href="#/">{classText.mainPage}</a>
+        <a class="button" href="#/learn/teach">{classText.howToTeach}</a>
         {#if view === 'projector' && client?.error}<GoToClassForm />{/if}
       </div>
     </main>
   {/if}
 </ScreenBoundary>
-{#if lacksKey && shownBoard}<footer class="keyless small muted">{c.keylessProjector}</footer>{/if}
+{#if lacksKey && shownBoard}<footer class="keyless small muted">{classText.keylessProjector}</footer>{/if}
 {#if view === 'past'}
   <div class="wind card">
     <RewindSlider {classHistory} {at} {now} openable onseek={to => (at = to)} />

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ClassBoard } from '#shared/classroom/classroom'
   import { LOCAL_TEACHER_SECRET } from '#shared/classroom/classroom'
-  import { classText as c } from '../i18n/class/classroom.ts'
+  import { classText } from '../i18n/class/classroom.ts'
   import { headline } from './boardText.ts'
 
   /**
@@ -11,16 +11,16 @@
   let { board }: { board: ClassBoard } = $props()
 </script>
 
-<section class="card flow apart" aria-label={c.title}>
+<section class="card flow apart" aria-label={classText.title}>
   <div>
-    <h2>{c.host.title}</h2>
+    <h2>{classText.host.title}</h2>
     <p class="small muted" role="status">
-      {board.experiment === null ? c.host.more : `${headline(board).heading} ${c.host.notInExperiment}`}
+      {board.experiment === null ? classText.host.more : `${headline(board).heading} ${classText.host.notInExperiment}`}
     </p>
   </div>
   <p class="actions">
-    <a class="button" href="#/class/teacher={LOCAL_TEACHER_SECRET}" target="_blank">{c.host.teach}</a>
-    <a class="button" href="#/class" target="_blank">{c.projector}</a>
+    <a class="button" href="#/class/teacher={LOCAL_TEACHER_SECRET}" target="_blank">{classText.host.teach}</a>
+    <a class="button" href="#/class" target="_blank">{classText.projector}</a>
   </p>
 </section>
 

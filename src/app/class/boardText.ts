@@ -5,7 +5,7 @@
 import type { ClassBoard, ClassStudent, Experiment, Outcome } from '#shared/classroom/classroom'
 import { partsOf } from '#shared/classroom/questionParts'
 import { headcountOf } from '#shared/classroom/hall'
-import { classText as c } from '../i18n/class/classroom.ts'
+import { classText } from '../i18n/class/classroom.ts'
 import { hallText } from '../i18n/class/hall.ts'
 import { rosterText } from '../i18n/class/roster.ts'
 import { blockedStudentsText } from '../i18n/class/serverLink.ts'
@@ -24,7 +24,7 @@ export const correctAnswer = ({ verdict }: Outcome): number | null =>
 
 export function resultText(outcome: Outcome): Headline {
   const { hitVotes, needed, verdict, voters } = outcome
-  const { results } = c
+  const { results } = classText
   if (verdict === undefined) return { heading: results.notVerified, more: results.unverified }
   if (verdict.state === 'checking') return { heading: results.checking, more: results.checkingMore }
   if (verdict.state === 'inconclusive') return { heading: results.inconclusive, more: results.reasons[verdict.reason] }
@@ -36,27 +36,28 @@ export function resultText(outcome: Outcome): Headline {
 
 /** Says what a recovery checkpoint has done during the experiment, or returns null without one. */
 export const recoveryText = ({ hadCheckpoint, validatorsLeft }: Experiment): string | null =>
-  hadCheckpoint !== true ? null : validatorsLeft === 1 ? c.live.recoveredAlone : c.live.recovered
+  hadCheckpoint !== true ? null : validatorsLeft === 1 ? classText.live.recoveredAlone : classText.live.recovered
 
 /** Returns the name of the half in which the server votes, or null if it is in neither. */
 export const serverHalfOf = ({ halves }: Pick<Experiment, 'halves'>): string | null =>
-  c.halves.find((_, i) => halves?.[i]?.hasServer === true) ?? null
+  classText.halves.find((_, i) => halves?.[i]?.hasServer === true) ?? null
 
 function splitText(experiment: Experiment, { committee }: ClassBoard): Headline {
-  const { now, nowMore } = c.experiments.split
+  const { now, nowMore } = classText.experiments.split
   const half = serverHalfOf(experiment)
-  if (committee === undefined) return { heading: now, more: half === null ? nowMore : c.serverInSplit.running(half) }
+  if (committee === undefined)
+    return { heading: now, more: half === null ? nowMore : classText.serverInSplit.running(half) }
   return { heading: hallText.split, more: half === null ? hallText.splitMore : hallText.splitWithServer(half) }
 }
 
 function experimentText(experiment: Experiment, board: ClassBoard): Headline {
   const { convicted, lostTurns, name } = experiment
-  const { now, nowMore } = c.experiments[name]
-  const { live } = c
+  const { now, nowMore } = classText.experiments[name]
+  const { live } = classText
   if (name === 'split') return splitText(experiment, board)
   const targets = board.pupils.filter(({ part }) => part === 'out' || part === 'slow' || part === 'liar')
   const isCaught = (convicted ?? 0) > 0
-  if (targets.length === 0 && isCaught) return { heading: c.results.findings.caught, more: live.caught }
+  if (targets.length === 0 && isCaught) return { heading: classText.results.findings.caught, more: live.caught }
   if (targets.length === 0)
     return name === 'pause' || name === 'lie' || name === 'campaign'
       ? { heading: now, more: nowMore }
@@ -77,39 +78,40 @@ export function quorumHindrance(board: ClassBoard, half: number): string | null 
   const { hasServer = false, voters = 0 } = experiment?.halves?.[half] ?? {}
   if (voters < needed) return null
   const lacksAnchor = serverVotes === undefined ? anchor === 'seated' : !hasServer
-  if (lacksAnchor) return c.needsAnchor
+  if (lacksAnchor) return classText.needsAnchor
   const awakeVotes = headcountOf(board).awakeVotes[half]! + (serverVotes ?? 0)
-  return awakeVotes < needed ? c.quorumAsleep(needed) : null
+  return awakeVotes < needed ? classText.quorumAsleep(needed) : null
 }
 
 /** Returns the main heading and its subtitle, shared by all screens of a class. */
 export function headline(board: ClassBoard): Headline {
   const { experiment, isOver, outcome, question } = board
-  if (isOver) return { heading: c.over, more: c.overMore }
+  if (isOver) return { heading: classText.over, more: classText.overMore }
   if (experiment !== null) return experimentText(experiment, board)
   if (outcome !== null) return resultText(outcome)
   if (question !== null) {
-    const more = question.about === 'split' && board.serverVotes !== undefined ? c.serverInSplit.predicted : ''
+    const more = question.about === 'split' && board.serverVotes !== undefined ? classText.serverInSplit.predicted : ''
     return { heading: partsOf(question.text).heading, more }
   }
-  const howToJoin = board.address === '' ? c.anotherTab : c.open
-  const invitation = board.isClosed === true ? c.closed : howToJoin
-  return { heading: attendanceText(board), more: needsUnlocking(board) ? c.unlock : invitation }
+  const howToJoin = board.address === '' ? classText.anotherTab : classText.open
+  const invitation = board.isClosed === true ? classText.closed : howToJoin
+  return { heading: attendanceText(board), more: needsUnlocking(board) ? classText.unlock : invitation }
 }
 
 export const rulesText = ({ blockIntervalMs, family }: ClassBoard): string =>
-  c.rulesInForce(describeRules({ family, mode: '' }), blockIntervalMs)
+  classText.rulesInForce(describeRules({ family, mode: '' }), blockIntervalMs)
 
 /** Says how many students have answered, of those who are here or answered before they left. */
 export const answeredText = (board: ClassBoard): string =>
-  c.answered(board.question?.answers ?? 0, headcountOf(board).asked)
+  classText.answered(board.question?.answers ?? 0, headcountOf(board).asked)
 
 /** Explains why the class view has stopped updating and how to recover. */
-export const connectionLostText = ({ address }: ClassBoard): string => (address === '' ? c.lostTab : c.lost)
+export const connectionLostText = ({ address }: ClassBoard): string =>
+  address === '' ? classText.lostTab : classText.lost
 
 /** Returns a short label for a student's current state. */
 export function stateText(student: ClassStudent, { question, experiment, outcome, tally }: ClassBoard): string {
-  const { states } = c
+  const { states } = classText
   if (student.isExcluded === true) return states.excluded
   if (student.part === 'out' || student.part === 'slow' || student.part === 'liar') return states[student.part]
   const showsVote = experiment !== null && tally !== undefined
@@ -138,14 +140,14 @@ export function listedStateText(student: ClassStudent, board: ClassBoard): strin
   const state = stateText(student, board)
   const { seatFrom, seatUntil } = student
   if (!keepsPace(board)) return state
-  if (state === c.states.votes && seatUntil !== undefined) return hallText.seatLeft(msUntil(seatUntil, board))
+  if (state === classText.states.votes && seatUntil !== undefined) return hallText.seatLeft(msUntil(seatUntil, board))
   return state === hallText.waiting && seatFrom !== undefined ? hallText.seatIn(msUntil(seatFrom, board)) : state
 }
 
 /** Describes the server's node as a student, for the views that show it among them. */
 export const serverAsStudent = ({ server, serverVotes }: ClassBoard): ClassStudent => ({
   ...server,
-  name: c.serverName(server.name),
+  name: classText.serverName(server.name),
   state: 'here',
   votes: server.voted !== undefined || serverVotes !== undefined,
   answered: false,

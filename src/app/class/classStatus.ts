@@ -2,14 +2,14 @@
 import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
 import { headcountOf } from '#shared/classroom/hall'
 import { readinessOf } from '#shared/classroom/readiness'
-import { classText as c } from '../i18n/class/classroom.ts'
+import { classText } from '../i18n/class/classroom.ts'
 import { hallText } from '../i18n/class/hall.ts'
 import { presentStudents } from './presentStudents.ts'
 
 /** A student whose phone is locked has joined, but is not here. */
 export function attendanceText(board: ClassBoard): string {
   const { here } = headcountOf(board)
-  return here < board.pupils.length ? c.joined(board.pupils.length) : c.here(here)
+  return here < board.pupils.length ? classText.joined(board.pupils.length) : classText.here(here)
 }
 
 const isAsleep = ({ blocked, state }: ClassStudent): boolean => state !== 'here' && blocked === undefined
@@ -43,15 +43,16 @@ export function voterCountText(board: ClassBoard): string {
     const isServerSuspended = isOutsideSplit || experiment?.name === 'pause'
     const hostVotes = otherVotes > 0 && !isServerAlone && !isServerSuspended
     const host = board.address === '' ? 'hosting tab' : 'server'
-    sentences.push(c.voting(voting, pupils.length, hostVotes ? host : null))
+    sentences.push(classText.voting(voting, pupils.length, hostVotes ? host : null))
   }
   const simulated = present.filter(({ isSimulated }) => isSimulated).length
-  if (simulated > 0) sentences.push(c.simulatedCount(simulated))
-  if (isServerAlone) sentences.push(c.serverAlone)
+  if (simulated > 0) sentences.push(classText.simulatedCount(simulated))
+  if (isServerAlone) sentences.push(classText.serverAlone)
   const asleep = pupils.filter(isAsleep).length
   // The sleepers of a hall have been counted already, on the committee or among those who wait.
-  if (asleep > 0) sentences.push(committee ? hallText.asleepAmong(asleep, pupils.length) : c.asleepCount(asleep))
+  if (asleep > 0)
+    sentences.push(committee ? hallText.asleepAmong(asleep, pupils.length) : classText.asleepCount(asleep))
   const blocked = pupils.filter(student => student.state !== 'here' && student.blocked !== undefined).length
-  if (blocked > 0 && committee === undefined) sentences.push(c.blockedCount(blocked))
+  if (blocked > 0 && committee === undefined) sentences.push(classText.blockedCount(blocked))
   return sentences.map(sentence => `${sentence}.`).join(' ')
 }

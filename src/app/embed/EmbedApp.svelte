@@ -4,7 +4,7 @@
   import { webAssemblyProblem } from '#shared/workers/webAssembly'
   import ScreenBoundary from '../ui/ScreenBoundary.svelte'
   import WayBack from '../ui/WayBack.svelte'
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import { frameText as text } from '../i18n/lab/embed.ts'
   import type { Session } from '../session/session.svelte.ts'
   import { Announcer } from '../session/announcer.svelte.ts'
@@ -37,9 +37,9 @@
   /** The replay of a real room is part of the lab, but it needs a node. */
   const isLab = $derived(router.route.screen === 'lab' && router.route.path !== 'room')
   const TABS = [
-    { href: '#/lab', text: t.nav.tabs.simulator },
-    { href: '#/lab/workbench', text: t.nav.tabs.workbench },
-    { href: '#/lab/lessons', text: t.nav.tabs.course }
+    { href: '#/lab', text: commonText.nav.tabs.simulator },
+    { href: '#/lab/workbench', text: commonText.nav.tabs.workbench },
+    { href: '#/lab/lessons', text: commonText.nav.tabs.course }
   ]
   /** The index of the current tab. A single lesson, level or task has no tabs, which keeps a slide plain. */
   const tab = $derived.by(() => {
@@ -82,9 +82,9 @@
 
 <header class="head small">
   {#if router.canGoBack}<button class="link" type="button" onclick={goBack}>‹ {text.back}</button>{/if}
-  <b translate="no">{t.title}</b>
+  <b translate="no">{commonText.title}</b>
   {#if tab !== null}
-    <TabLinks label={t.nav.sections.lab} places={TABS.map((place, i) => ({ ...place, isHere: i === tab }))} />
+    <TabLinks label={commonText.nav.sections.lab} places={TABS.map((place, i) => ({ ...place, isHere: i === tab }))} />
   {/if}
   {#if isLab}<a href={newTabUrl} target="_blank" rel="noopener">{text.newTab}</a>{/if}
 </header>
@@ -111,12 +111,12 @@
   {:else}
     <ScreenBoundary place={router.route}>
       {#await labScreen}
-        <p class="muted">{t.loadingScreen}</p>
+        <p class="muted">{commonText.loadingScreen}</p>
       {:then { default: LabScreen }}
         <!-- `isLab` guarantees that this is a lab route, which the type checker cannot see. -->
         <LabScreen route={router.route as never} />
       {:catch}
-        <h1 tabindex="-1">{t.screenFailed}</h1>
+        <h1 tabindex="-1">{commonText.screenFailed}</h1>
       {/await}
     </ScreenBoundary>
   {/if}

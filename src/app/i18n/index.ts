@@ -1,6 +1,6 @@
 /**
- * The catalogue of the page's text. `t` holds the text of the shell and the first screen. Each
- * other feature imports its own file from this folder, so that its text is loaded with it. To add a
+ * The catalogue of the page's text. `commonText` holds the text of the shell and the first screen.
+ * Each other feature imports its own file from this folder, so that its text is loaded with it. To add a
  * language, define a second `Messages` object and select it here and in those files.
  *
  * Two kinds of text are defined elsewhere. Sentences that the node's worker produces, such as the
@@ -10,4 +10,4 @@
 import type { Messages } from './en.ts'
 import { en } from './en.ts'
 
-export const t: Messages = en
+export const commonText: Messages = en

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { FATES, type LabAction, type LabMessageId } from '#shared/lab/lab'
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import { labText } from '../i18n/lab/lab.ts'
   import Avatar from '../ui/avatars/Avatar.svelte'
   import { DELAY_MS, messageFaults } from './faults.ts'
@@ -54,7 +54,9 @@
       <Avatar publicKey={String(message.from)} size="30px" />
       {labText.message.title(names[message.from]!, message.kind)}
     </h2>
-    <button class="button plain icon" type="button" onclick={() => (lab.chosen = null)} aria-label={t.close}>✕</button>
+    <button class="button plain icon" type="button" onclick={() => (lab.chosen = null)} aria-label={commonText.close}>
+      ✕
+    </button>
   </header>
   <p class="muted small">{description} {arrivalText}</p>
   <ul>

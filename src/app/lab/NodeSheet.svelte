@@ -1,6 +1,6 @@
 <script lang="ts">
   import { FATES } from '#shared/lab/lab'
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import { labText } from '../i18n/lab/lab.ts'
   import Avatar from '../ui/avatars/Avatar.svelte'
   import { CROWDED_NODE_COUNT } from './diagram/layout.ts'
@@ -86,7 +86,9 @@
       <Avatar publicKey={String(node)} size="30px" eyes={nodeState.isDown ? 'crossed' : 'open'} />
       {labText.node.title(names[node]!)}
     </h2>
-    <button class="button plain icon" type="button" onclick={() => (lab.chosen = null)} aria-label={t.close}>✕</button>
+    <button class="button plain icon" type="button" onclick={() => (lab.chosen = null)} aria-label={commonText.close}>
+      ✕
+    </button>
   </header>
   <p class="muted small">
     {statusText}{#if missesBlocks}{` ${labText.node.knows(nodeState.blocks.length, proposed)}`}{/if}

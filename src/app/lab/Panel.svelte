@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import Avatar from '../ui/avatars/Avatar.svelte'
 
   /** The card beside the diagram. Children put their buttons in an element of class `deeds`. */
@@ -13,7 +13,9 @@
     <h2>
       {#if node !== undefined}<Avatar publicKey={String(node)} size="28px" eyes="open" />{/if}{title}
     </h2>
-    {#if onclose}<button class="button plain icon" type="button" onclick={onclose} aria-label={t.close}>✕</button>{/if}
+    {#if onclose}
+      <button class="button plain icon" type="button" onclick={onclose} aria-label={commonText.close}>✕</button>
+    {/if}
   </header>
   {@render children()}
 </section>

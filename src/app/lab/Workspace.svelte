@@ -3,7 +3,7 @@
   import type { LabMessageId, LabScript } from '#shared/lab/lab'
   import { isCutShort, MAX_ADDRESS_LENGTH, MAX_LINK_LENGTH, parseLabLink, formatLabLink } from '#shared/lab/labLink'
   import { useFrame } from '../session/navigation/frameContext.ts'
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import FailedPart from '../ui/FailedPart.svelte'
   import { labText } from '../i18n/lab/lab.ts'
   import { browserStorage } from '../session/browserStorage.ts'
@@ -172,7 +172,7 @@
     {:catch}
       <div class="sheet stack">
         <p role="alert">{labText.own.missing}</p>
-        <button class="button" type="button" onclick={() => (isEditorOpen = false)}>{t.close}</button>
+        <button class="button" type="button" onclick={() => (isEditorOpen = false)}>{commonText.close}</button>
       </div>
     {/await}
   {/if}
@@ -180,7 +180,7 @@
 
 {#if view !== 'run'}
   {#await COMPARISONS[view]()}
-    <p class="muted">{t.loadingScreen}</p>
+    <p class="muted">{commonText.loadingScreen}</p>
   {:then { default: Comparison }}
     <Comparison {lab} onclose={closeComparison} />
   {:catch}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import { conditionText as text } from '../i18n/shell/problemBanner.ts'
   import { pauseText } from '../i18n/class/pausedRoom.ts'
   import { linkProblemText, serverLinkText } from '../i18n/class/serverLink.ts'
@@ -163,7 +163,7 @@
   <div class={['banner', { calm: condition.kind === 'handed-over' }]}>
     <p>
       {#if condition.kind !== 'handed-over'}<span aria-hidden="true">◔</span>{/if}
-      {#if showsSimulation(router.route)}{t.inPlace[session.settings.isInTestnet ? 'testnet' : 'room']}{/if}
+      {#if showsSimulation(router.route)}{commonText.inPlace[session.settings.isInTestnet ? 'testnet' : 'room']}{/if}
       {describeCondition(condition)}
       {#if hasAnswer}<WhyButton about={{ about: 'room' }} />{/if}
       {#if condition.kind === 'no-server-link'}

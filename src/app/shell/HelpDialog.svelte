@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import { helpText } from '../i18n/shell/help.ts'
   import { useApp } from '../session/appContext.ts'
   import { STATUS_ICON } from '../room/chain/blockStatus.ts'
@@ -16,7 +16,7 @@
     <a class="button" href="#/learn/glossary" onclick={onclose}>{helpText.glossary}</a>
     <a class="button" href="#/?open=goals" onclick={onclose}>{helpText.goals}</a>
     <a class="button" href="#/learn/teach" onclick={onclose}>{helpText.teach}</a>
-    <a class="button" href="#/check" onclick={onclose}>{t.checkConnection}</a>
+    <a class="button" href="#/check" onclick={onclose}>{commonText.checkConnection}</a>
   </nav>
   <h3>{helpText.keys}</h3>
   <table>
@@ -56,7 +56,7 @@
         <span class="block-frame" data-status={status}>
           <span class="struck">#7</span> <span aria-hidden="true">{STATUS_ICON[status]}</span>
         </span>
-        <span><strong>{t.blockStatus[status]}</strong>: {text}</span>
+        <span><strong>{commonText.blockStatus[status]}</strong>: {text}</span>
       </li>
     {/each}
   </ul>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack, type Component } from 'svelte'
   import { parseLabLink } from '#shared/lab/labLink'
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import FailedPart from '../ui/FailedPart.svelte'
   import { useApp } from '../session/appContext.ts'
   import type { Route } from '../session/navigation/routes.ts'
@@ -38,7 +38,7 @@
 
 {#snippet lazy<Props extends Record<string, unknown>>(module: Promise<{ default: Component<Props> }>, props: Props)}
   {#await module}
-    <p class="muted">{t.loadingScreen}</p>
+    <p class="muted">{commonText.loadingScreen}</p>
   {:then { default: Screen }}
     <Screen {...props} />
   {:catch}

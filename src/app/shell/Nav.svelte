@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import { useApp } from '../session/appContext.ts'
   import { sectionOf, SECTIONS, TAB_HREFS } from '../session/navigation/sections.ts'
   import Avatar from '../ui/avatars/Avatar.svelte'
@@ -10,7 +10,7 @@
   const me = $derived(session.live ? session.node.me : null)
 </script>
 
-<nav aria-label={t.nav.label}>
+<nav aria-label={commonText.nav.label}>
   {#each SECTIONS as section (section.name)}
     <a href={TAB_HREFS[section.tabs[0]]} aria-current={section === current ? 'true' : undefined}>
       {#if section.name === 'you' && me}
@@ -20,7 +20,7 @@
           <path d={section.icon} />
         </svg>
       {/if}
-      {t.nav.sections[section.name]}
+      {commonText.nav.sections[section.name]}
     </a>
   {/each}
 </nav>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import { useApp } from '../session/appContext.ts'
   import { sectionOf, TAB_HREFS, tabOf } from '../session/navigation/sections.ts'
   import TabLinks from '../ui/TabLinks.svelte'
@@ -17,12 +17,16 @@
 
 <div class={['section', { crowded: section !== null && section.tabs.length > MAX_TABS_BESIDE_NAME }]}>
   {#if section}
-    {const name = $derived(t.nav.sections[section.name])}
+    {const name = $derived(commonText.nav.sections[section.name])}
     <p>{name}</p>
     {#if section.tabs.length > 1}
       <TabLinks
         label={name}
-        places={section.tabs.map(tab => ({ href: TAB_HREFS[tab], text: t.nav.tabs[tab], isHere: tab === current }))}
+        places={section.tabs.map(tab => ({
+          href: TAB_HREFS[tab],
+          text: commonText.nav.tabs[tab],
+          isHere: tab === current
+        }))}
       />
     {/if}
   {/if}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import { useApp } from '../session/appContext.ts'
   import { showsSimulation } from '../session/navigation/sections.ts'
   import { scheduledChangeText } from '../ui/familyText.ts'
@@ -14,7 +14,7 @@
    * testnet, it adds the connection, the height and whether this node votes.
    */
   const { session, router } = useApp()
-  const text = t.statusBar
+  const text = commonText.statusBar
 
   const { tab, settings } = session
   const status = $derived(session.live ? session.view.status : null)
@@ -79,7 +79,7 @@
     </p>
   {:else if tab.phase === 'failed' && tab.hasCrashed}
     <ul>
-      <li class="place">{t.start.crashed}</li>
+      <li class="place">{commonText.start.crashed}</li>
       {#if router.route.screen !== 'now'}
         <li><a href="#/">{text.whyStopped}</a></li>
       {/if}

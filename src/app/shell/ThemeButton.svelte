@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import { useApp } from '../session/appContext.ts'
   import type { Theme } from '../session/settings.svelte.ts'
 
@@ -15,7 +15,7 @@
 
   function change() {
     session.settings.change({ theme: NEXT[theme] })
-    announcer.announceNow(`${t.theme.label}: ${t.theme[theme].toLowerCase()}`)
+    announcer.announceNow(`${commonText.theme.label}: ${commonText.theme[theme].toLowerCase()}`)
   }
 </script>
 
@@ -23,8 +23,8 @@
   class="button plain icon"
   type="button"
   onclick={change}
-  aria-label={t.theme.next(t.theme[theme])}
-  title={`${t.theme.label}: ${t.theme[theme]}`}
+  aria-label={commonText.theme.next(commonText.theme[theme])}
+  title={`${commonText.theme.label}: ${commonText.theme[theme]}`}
 >
   <svg
     viewBox="0 0 24 24"

@@ -3,7 +3,7 @@
  * testnet are easy to distinguish.
  */
 import type { Status } from '#shared/views/status'
-import { t } from '../i18n/index.ts'
+import { commonText } from '../i18n/index.ts'
 import type { Avatar } from '../session/avatars/avatars.ts'
 import { isolate } from '#core/text/direction'
 
@@ -11,7 +11,7 @@ import { isolate } from '#core/text/direction'
 export function updateTitleAndFavicon(document: Document, status: Status | null, avatar: Avatar): void {
   // The title omits the height, because hidden tabs get no updates and every title change repaints
   // the browser window.
-  const title = status ? `${isolate(status.name)} · ${t.title}` : `${t.title}: ${t.tagline}`
+  const title = status ? `${isolate(status.name)} · ${commonText.title}` : `${commonText.title}: ${commonText.tagline}`
   // Assigning even an unchanged title makes the browser notify its window.
   if (document.title !== title) document.title = title
   const icon = document.querySelector<HTMLLinkElement>('link[rel="icon"]')

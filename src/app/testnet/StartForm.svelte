@@ -1,6 +1,6 @@
 <script lang="ts">
   import { MAX_TESTNET_WORKERS, type TestnetChoice } from '#shared/testnet'
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import { testnetText } from '../i18n/node/testnet.ts'
   import { keptFields } from '../session/drafts/keptFields.svelte.ts'
   import ConflictRuleChoice from '../ui/ConflictRuleChoice.svelte'
@@ -15,7 +15,10 @@
   let { isFirst = false, onstart }: { isFirst?: boolean; onstart: (choice: TestnetChoice) => void } = $props()
   const text = testnetText.create
 
-  const FAMILIES = Object.entries(t.families).map(([name, { modes = {} }]) => ({ name, modes: Object.keys(modes) }))
+  const FAMILIES = Object.entries(commonText.families).map(([name, { modes = {} }]) => ({
+    name,
+    modes: Object.keys(modes)
+  }))
   const SIZES = Array.from({ length: MAX_TESTNET_WORKERS }, (_, index) => index + 2)
   const fields = keptFields('testnet', { ...DEFAULT_TESTNET, hasBots: false })
   const { rules, size, hasBots, conflicts } = $derived(fields)

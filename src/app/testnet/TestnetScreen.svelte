@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte'
   import type { TestnetChoice } from '#shared/testnet'
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import { testnetText as text } from '../i18n/node/testnet.ts'
   import { useApp } from '../session/appContext.ts'
   import { repairHash } from '../session/navigation/repairHash.ts'
@@ -48,7 +48,7 @@
   }
 </script>
 
-<h1 class="visually-hidden" tabindex="-1" bind:this={heading}>{t.nav.tabs.testnet}</h1>
+<h1 class="visually-hidden" tabindex="-1" bind:this={heading}>{commonText.nav.tabs.testnet}</h1>
 {#if testnet !== null}
   {const net = $derived(testnet)}
   {const stored = $derived(net.plans.filter(plan => plan !== net.plan))}
@@ -123,7 +123,7 @@
         <button class="button danger" type="button" onclick={() => run(net.remove(toRemove!))}>
           {text.confirm.yes}
         </button>
-        <button class="button" type="button" onclick={() => (toRemove = null)}>{t.cancel}</button>
+        <button class="button" type="button" onclick={() => (toRemove = null)}>{commonText.cancel}</button>
       </div>
     </Dialog>
   {/if}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { nameInClass } from '../session/openClass.svelte.ts'
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import { useApp } from '../session/appContext.ts'
   import Avatar from './avatars/Avatar.svelte'
   import { namesakeTag } from './namesakeTag.ts'
@@ -17,9 +17,9 @@
   <span class="name truncate" translate="no" dir="auto">{shown}</span>
   {#if tag}<span class="muted" translate="no">({tag})</span>{/if}
   {#if mine}
-    <span class="tag you">{t.you}</span>
+    <span class="tag you">{commonText.you}</span>
   {:else if session.view.isBot(publicKey)}
-    <span class="tag">{t.now.kind.practice}</span>
+    <span class="tag">{commonText.now.kind.practice}</span>
   {/if}
 </span>
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import { useApp } from '../session/appContext.ts'
   import { copyText } from './clipboard.ts'
 
@@ -18,7 +18,7 @@
 
   async function copy() {
     const done = await copyText(typeof text === 'string' ? text : text())
-    announcer.announceNow(done ? t.copied(what) : t.copyFailed)
+    announcer.announceNow(done ? commonText.copied(what) : commonText.copyFailed)
   }
 </script>
 
@@ -26,8 +26,8 @@
   class={['button', label === null && 'plain icon', primary && 'primary']}
   type="button"
   onclick={copy}
-  aria-label={label === null ? `${t.copy}: ${what}` : undefined}
-  title={label === null ? t.copy : undefined}
+  aria-label={label === null ? `${commonText.copy}: ${what}` : undefined}
+  title={label === null ? commonText.copy : undefined}
 >
   <svg
     viewBox="0 0 24 24"

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import { useApp } from '../session/appContext.ts'
   import Avatar from './avatars/Avatar.svelte'
   import NoBreakText from './NoBreakText.svelte'
@@ -56,7 +56,13 @@
           <Avatar {publicKey} />
         {/if}<NoBreakText text={title} />
       </h2>
-      <button class="button plain icon" type="button" onclick={onclose} disabled={!closable} aria-label={t.close}>
+      <button
+        class="button plain icon"
+        type="button"
+        onclick={onclose}
+        disabled={!closable}
+        aria-label={commonText.close}
+      >
         <svg viewBox="0 0 24 24" width="20" height="20" aria-hidden="true">
           <path d="M5 5l14 14M19 5L5 19" stroke="currentColor" stroke-width="2" stroke-linecap="round" />
         </svg>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import { handoverText } from '../i18n/ui/handover.ts'
   import { copyBySelection } from './copyBySelection.ts'
 
@@ -20,7 +20,7 @@
   let outcome = $state('')
 
   function copyAgain(text: string) {
-    outcome = copyBySelection(text, dialog) ? copy.done : t.copyFailed
+    outcome = copyBySelection(text, dialog) ? copy.done : commonText.copyFailed
   }
 </script>
 
@@ -49,9 +49,9 @@
     {/if}
     <p class="flow">
       {#if content !== null && 'text' in content}
-        <button class="button primary" type="button" onclick={() => copyAgain(content.text)}>{t.copy}</button>
+        <button class="button primary" type="button" onclick={() => copyAgain(content.text)}>{commonText.copy}</button>
       {/if}
-      <button class="button" type="button" onclick={() => dialog.close()}>{t.close}</button>
+      <button class="button" type="button" onclick={() => dialog.close()}>{commonText.close}</button>
       <span role="status">{outcome}</span>
     </p>
   </div>

@@ -10,7 +10,7 @@
 </script>
 
 <script lang="ts">
-  import { t } from '../i18n/index.ts'
+  import { commonText } from '../i18n/index.ts'
   import { backTo, backToLesson } from '../i18n/lab/lessonLink.ts'
   import { useApp } from '../session/appContext.ts'
   import { SECTIONS } from '../session/navigation/sections.ts'
@@ -32,7 +32,7 @@
   <a href={entry.href}><span aria-hidden="true">‹</span> {backToLesson(entry.label)}</a>
 {:else if termOrigin !== null}
   <button class="link" type="button" onclick={() => history.go(-termOrigin.steps)}>
-    <span aria-hidden="true">‹</span> {backTo(t.nav.tabs[termOrigin.tab])}
+    <span aria-hidden="true">‹</span> {backTo(commonText.nav.tabs[termOrigin.tab])}
   </button>
 {/if}
 

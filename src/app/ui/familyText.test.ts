@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Candidate } from '#shared/views/chain'
 import { FAMILIES } from '#core/families/registry'
-import { t } from '../i18n/index.ts'
+import { commonText } from '../i18n/index.ts'
 import { explainRanking } from '../i18n/room/rankingExplanations.ts'
 import { describeRules, familyName, familyText, modeName, rulesName, scheduledChangeText } from './familyText.ts'
 import { isKnownInAdvance } from '../session/proposerRanking.ts'
@@ -13,13 +13,13 @@ const lotteryRanking = [{ ticket: '03a1bc00' }] as Candidate[]
 describe('UI text for consensus families', () => {
   it('has UI text for every consensus family and each of its variants (modes)', () => {
     for (const { family, mode } of all) {
-      expect(Object.hasOwn(t.families, family), family).toBe(true)
-      expect(t.families[family]?.modes?.[mode]?.mode, `${family}, ${mode}`).toBeTruthy()
+      expect(Object.hasOwn(commonText.families, family), family).toBe(true)
+      expect(commonText.families[family]?.modes?.[mode]?.mode, `${family}, ${mode}`).toBeTruthy()
     }
   })
 
   it('has no UI text for a consensus mode that does not exist', () => {
-    for (const [name, { modes = {} }] of Object.entries(t.families)) {
+    for (const [name, { modes = {} }] of Object.entries(commonText.families)) {
       expect(families.find(each => each.name === name)?.modes ?? []).toEqual(expect.arrayContaining(Object.keys(modes)))
     }
   })
@@ -55,9 +55,12 @@ describe('UI text for consensus families', () => {
   })
 
   it('returns generic text for an unknown consensus family, even if its name matches an inherited object property', () => {
-    expect(familyText({ family: 'tomorrow', mode: 'byLot' })).toMatchObject({ ...t.anyFamily, name: 'Tomorrow' })
+    expect(familyText({ family: 'tomorrow', mode: 'byLot' })).toMatchObject({
+      ...commonText.anyFamily,
+      name: 'Tomorrow'
+    })
     for (const family of ['constructor', '__proto__', 'toString', ''])
-      expect(familyText({ family, mode: family }).rule).toBe(t.anyFamily.rule)
+      expect(familyText({ family, mode: family }).rule).toBe(commonText.anyFamily.rule)
     expect(modeName({ family: 'tomorrow', mode: 'byLotOfTwo' })).toBe('by lot of two')
     expect(modeName({ family: 'midnight', mode: 'constructor' })).toBe('constructor')
   })

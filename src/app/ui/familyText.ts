@@ -5,7 +5,7 @@
 import type { Candidate } from '#shared/views/chain'
 import type { FamilyRules } from '#shared/views/room'
 import type { Status } from '#shared/views/status'
-import { t } from '../i18n/index.ts'
+import { commonText } from '../i18n/index.ts'
 import type { FamilyText } from '../i18n/room/families.ts'
 import { isKnownInAdvance } from '../session/proposerRanking.ts'
 
@@ -24,10 +24,10 @@ const getOwn = <Value>(record: Record<string, Value> | undefined, key: string): 
  *   needs different text.
  */
 export function familyText({ family, mode }: FamilyRules, ranking: readonly Candidate[] = []): FamilyText {
-  const known = getOwn(t.families, family)
+  const known = getOwn(commonText.families, family)
   return {
     name: capitalise(splitCamelCase(family)),
-    ...t.anyFamily,
+    ...commonText.anyFamily,
     ...known,
     ...getOwn(known?.modes, mode),
     ...(isKnownInAdvance(ranking) ? known?.drawn : {})
@@ -37,7 +37,7 @@ export function familyText({ family, mode }: FamilyRules, ranking: readonly Cand
 export const familyName = (family: string): string => familyText({ family, mode: '' }).name
 
 export function modeName({ family, mode }: FamilyRules): string {
-  return getOwn(getOwn(t.families, family)?.modes, mode)?.mode ?? splitCamelCase(mode)
+  return getOwn(getOwn(commonText.families, family)?.modes, mode)?.mode ?? splitCamelCase(mode)
 }
 
 /**
@@ -64,6 +64,8 @@ export const scheduledChangeText = (
   current: string,
   { family, fromHeight }: NonNullable<Status['room']['scheduled']>
 ): string =>
-  family === current ? t.statusBar.adjustment(fromHeight) : t.statusBar.change(familyName(family), fromHeight)
+  family === current
+    ? commonText.statusBar.adjustment(fromHeight)
+    : commonText.statusBar.change(familyName(family), fromHeight)
 
 export const sameRules = (a: FamilyRules, b: FamilyRules): boolean => a.family === b.family && a.mode === b.mode

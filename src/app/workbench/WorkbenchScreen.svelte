@@ -1,7 +1,7 @@
 <script lang="ts">
   import { EXERCISES } from '#shared/workbench/exercises'
   import { plantBug, REFERENCE_PROTOCOLS } from '#shared/workbench/referenceProtocols'
-  import { t } from '#app/i18n'
+  import { commonText } from '#app/i18n'
   import { referenceText } from '#app/i18n/lab/referenceProtocols'
   import { workbenchText as text } from '#app/i18n/lab/workbench'
   import { useApp } from '#app/session/appContext'
@@ -45,7 +45,7 @@
 
 <div class="page stack">
   <header class="flow apart">
-    <h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.workbench}</h1>
+    <h1 class="visually-hidden" tabindex="-1">{commonText.nav.tabs.workbench}</h1>
     <p class="lead">{text.lead}</p>
     <div class="chooser">
       <label>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ClassAddress } from '#shared/classroom/classAddress'
-  import { addressText as t } from '#app/i18n/class/classAddress'
+  import { addressText } from '#app/i18n/class/classAddress'
   import { addressWarning } from './addressWarning.ts'
   import type { ClassClient } from '../classClient.svelte.ts'
   import { Mirror } from '../teacher/mirror.svelte.ts'
@@ -21,19 +21,21 @@
 
 {#if client.error}
   <p class="small caution" role="status">
-    {#if localUrl}<LocalLink {localUrl} />{:else}{t.withheld}{/if}
+    {#if localUrl}<LocalLink {localUrl} />{:else}{addressText.withheld}{/if}
   </p>
 {:else}
   {#if choices.some(choice => choice.address !== address || advertised.offline)}
     <p class="picker">
-      <label class="muted" for="class-address">{t.label}</label>
+      <label class="muted" for="class-address">{addressText.label}</label>
       <select id="class-address" bind:value={selection.get, selection.choose}>
-        <option value="">{chosen === '' ? t.automatic(address) : t.chooseAutomatically}</option>
-        {#each choices as choice (choice.address)}<option value={choice.address}>{t.choice(choice)}</option>{/each}
+        <option value="">{chosen === '' ? addressText.automatic(address) : addressText.chooseAutomatically}</option>
+        {#each choices as choice (choice.address)}
+          <option value={choice.address}>{addressText.choice(choice)}</option>
+        {/each}
       </select>
     </p>
   {:else}
-    <p class="muted">{t.label} <strong translate="no">{address}</strong></p>
+    <p class="muted">{addressText.label} <strong translate="no">{address}</strong></p>
   {/if}
   {#if warning}<p class="small caution" role="status">{warning}</p>{/if}
   {#if rejection}<p class="small error" role="alert">{rejection}</p>{/if}

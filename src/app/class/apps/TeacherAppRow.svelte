@@ -1,7 +1,7 @@
 <script lang="ts">
   import { HIDDEN_ERROR, isExampleApp, type AppErrors, type AppSummary } from '#shared/apps/apps'
   import type { AppCommand } from '#shared/apps/appSchemas'
-  import { t } from '#app/i18n'
+  import { commonText } from '#app/i18n'
   import { appText } from '#app/i18n/room/apps'
   import { classAppText as text } from '#app/i18n/class/classApps'
   import { appNote } from '../../apps/appNote.ts'
@@ -77,14 +77,14 @@
       <p>{text.sameName(app.replaces)}</p>
       <button class="button primary" type="button" onclick={() => decide(true)}>{text.keepBoth}</button>
       <button class="button danger" type="button" onclick={() => decide(false)}>{text.replace}</button>
-      <button class="button" type="button" onclick={() => (accepting = null)}>{t.cancel}</button>
+      <button class="button" type="button" onclick={() => (accepting = null)}>{commonText.cancel}</button>
     </div>
   {/if}
   {#if confirming}
     <div class="caution flow" role="alert">
       <p>{text.sure[confirming]}</p>
       <button class="button danger" type="button" onclick={confirm}>{text.yes[confirming]}</button>
-      <button class="button" type="button" onclick={() => (confirming = null)}>{t.cancel}</button>
+      <button class="button" type="button" onclick={() => (confirming = null)}>{commonText.cancel}</button>
     </div>
   {/if}
 </li>

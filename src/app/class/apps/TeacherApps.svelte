@@ -4,7 +4,7 @@
   import type { AppCommand } from '#shared/apps/appSchemas'
   import type { ClassBoard } from '#shared/classroom/classroom'
   import { onMount, tick } from 'svelte'
-  import { t } from '#app/i18n'
+  import { commonText } from '#app/i18n'
   import FailedPart from '#app/ui/FailedPart.svelte'
   import { classAppText as text } from '#app/i18n/class/classApps'
   import { fetchAppFile, readAppFile, sendAppCommand } from '../../apps/appRequests.ts'
@@ -104,7 +104,7 @@
 {#snippet panelHeading(title: string)}
   <div class="flow apart">
     <h3 tabindex="-1" {@attach bringIntoView}>{title}</h3>
-    <button class="button" type="button" onclick={() => (opened = null)}>{t.close}</button>
+    <button class="button" type="button" onclick={() => (opened = null)}>{commonText.close}</button>
   </div>
 {/snippet}
 

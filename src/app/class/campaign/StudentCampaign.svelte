@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
   import { campaignText } from '#app/i18n/class/campaign'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { useApp } from '#app/session/appContext'
   import { GALLERY_HREF } from '#app/session/navigation/routes'
 
@@ -19,7 +19,7 @@
 
 {#if !isCampaigning}
   <div role="status">
-    <h2>{c.experiments.campaign.now}</h2>
+    <h2>{classText.experiments.campaign.now}</h2>
     <p>{text[role]}</p>
   </div>
   <p class="flow">
@@ -29,8 +29,8 @@
   </p>
 {/if}
 <p class="small">
-  {#if isCampaigning}<strong>{c.experiments.campaign.name}:</strong>{/if}
-  {c.left(remainingMs)}.
+  {#if isCampaigning}<strong>{classText.experiments.campaign.name}:</strong>{/if}
+  {classText.left(remainingMs)}.
   {#if me.campaignBlocks !== undefined}{text.won(me.campaignBlocks)}{/if}
 </p>
 

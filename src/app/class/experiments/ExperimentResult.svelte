@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ClassBoard, ClassQuestion, Outcome } from '#shared/classroom/classroom'
   import { withoutFences } from '#shared/classroom/questionParts'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import FailedPart from '#app/ui/FailedPart.svelte'
   import { correctAnswer } from '../boardText.ts'
   import AnswerBars from '../questions/AnswerBars.svelte'
@@ -32,11 +32,13 @@
             <strong>{label}</strong>{#if note}&ensp;<span class="note">{note}</span>{/if}
           </p>
           <div class="lane">
-            <span style:width={shareOf(votes)}>{isShort ? '' : c.votes(votes)}</span>{isShort ? c.votes(votes) : ''}
+            <span style:width={shareOf(votes)}>{isShort ? '' : classText.votes(votes)}</span>{isShort
+              ? classText.votes(votes)
+              : ''}
           </div>
         </div>
       {/each}
-      <div class="line" style:left={shareOf(outcome.needed)}><span>{c.votesNeeded(outcome.needed)}</span></div>
+      <div class="line" style:left={shareOf(outcome.needed)}><span>{classText.votesNeeded(outcome.needed)}</span></div>
     </div>
   {/if}
 {/snippet}
@@ -45,18 +47,18 @@
   {#if question}
     <section class="answers">
       <div>
-        <h2>{question.about === null ? c.answersTitle : c.predictions}</h2>
+        <h2>{question.about === null ? classText.answersTitle : classText.predictions}</h2>
         {#if outcome}
           <p class="small"><bdi>{withoutFences(question.text)}</bdi></p>
         {/if}
       </div>
       <AnswerBars {question} correct={correctIndex} />
-      {#if question.counts && isUndecided}<p class="small">{c.results.noAnswer}</p>{/if}
+      {#if question.counts && isUndecided}<p class="small">{classText.results.noAnswer}</p>{/if}
     </section>
   {/if}
   {#if outcome}
     <section class={['happened', { brief: outcome.campaign && outcome.verdict?.state !== 'conclusive' }]}>
-      <h2>{c.happened}</h2>
+      <h2>{classText.happened}</h2>
       {#if outcome.campaign}
         {#await import('../campaign/CampaignResult.svelte') then { default: CampaignResult }}
           <CampaignResult {board} {outcome} campaign={outcome.campaign} {voteBars} />

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { classText as c } from '#app/i18n/class/classroom'
+import { classText } from '#app/i18n/class/classroom'
 import { outlineText } from '#app/i18n/course/outline'
 import { headline, resultText } from '../boardText.ts'
 import { discardedBlocksOf, resultFacts, voteLanes } from './resultDetails.ts'
@@ -60,7 +60,7 @@ describe.each([
       outcome('third', 'recovered', { hit: cut, hitVotes: cut, validatorsLeft }),
       validatorsLeft
     )
-    expect(facts).toContain(c.withoutAuthority)
+    expect(facts).toContain(classText.withoutAuthority)
     expect(facts.at(-1)).toContain(validatorsLeft === 1 ? 'the only validator' : `kept ${validatorsLeft} validators`)
     const experiment = { name: 'third', hadCheckpoint: true, validatorsLeft }
     expect(headline({ experiment, pupils: [{ name: 'Ada', part: 'out' }] }).more.includes('only validator')).toBe(
@@ -71,21 +71,24 @@ describe.each([
   it('draws the votes that ended a split, and none before they arrive', () => {
     expect(voteLanes(split({ afterVotes: needed })).at(-1)).toMatchObject({ label: 'Reconnected', votes: needed })
     expect(voteLanes(split({ afterMs: null }))).toHaveLength(2)
-    expect(resultFacts(split({ afterMs: null }), voters)).toEqual([c.finalSoon])
+    expect(resultFacts(split({ afterMs: null }), voters)).toEqual([classText.finalSoon])
   })
 
   it('draws no reconnection if a checkpoint ended a split', () => {
     const observed = split({ resumedByCheckpoint: true, validatorsLeft })
-    expect(voteLanes(observed).map(({ label }) => label)).toEqual(c.halves)
-    expect(resultFacts(observed, validatorsLeft)).toEqual([c.resumedByCheckpoint, c.validatorsLeft(validatorsLeft)])
+    expect(voteLanes(observed).map(({ label }) => label)).toEqual(classText.halves)
+    expect(resultFacts(observed, validatorsLeft)).toEqual([
+      classText.resumedByCheckpoint,
+      classText.validatorsLeft(validatorsLeft)
+    ])
   })
 
   it('does not draw the votes of a smaller validator set against the old quorum', () => {
     const observed = split({ afterMs: 2000, afterVotes: needed - 1 })
-    expect(voteLanes(observed).map(({ label }) => label)).toEqual(c.halves)
+    expect(voteLanes(observed).map(({ label }) => label)).toEqual(classText.halves)
     expect(resultFacts(observed, voters - 1)).toEqual([
       'Reconnected: new block final after 2 seconds',
-      c.votesNow(voters, voters - 1)
+      classText.votesNow(voters, voters - 1)
     ])
   })
 
@@ -96,10 +99,12 @@ describe.each([
   })
 
   it('shows a convicted node’s vote as lost', () => {
-    expect(voteLanes(outcome('lie', 'caught', { hit: 1, hitVotes: 1, convicted: 1 }))[0].label).toBe(c.excludedNode)
+    expect(voteLanes(outcome('lie', 'caught', { hit: 1, hitVotes: 1, convicted: 1 }))[0].label).toBe(
+      classText.excludedNode
+    )
   })
 })
 
 it('names the course’s lesson by its current title', () => {
-  expect(c.withoutAuthority).toContain(`“${outlineText.lessons['quorum-size'].title}”`)
+  expect(classText.withoutAuthority).toContain(`“${outlineText.lessons['quorum-size'].title}”`)
 })

@@ -1,7 +1,7 @@
 /** Derives the bars and the facts under "What happened" from an experiment's outcome. */
 import type { Outcome } from '#shared/classroom/classroom'
 import type { Hex } from '#shared/hex'
-import { classText as c } from '#app/i18n/class/classroom'
+import { classText } from '#app/i18n/class/classroom'
 import { hallText } from '#app/i18n/class/hall'
 import { serverHalfOf } from '../boardText.ts'
 
@@ -18,7 +18,7 @@ export interface Lane {
  */
 function reconnectionLane({ afterMs, afterVotes, needed }: Outcome): Lane | null {
   if (afterMs === null || afterVotes === undefined || afterVotes < needed) return null
-  return { label: c.together, votes: afterVotes, note: c.finalAfter(afterMs), isFinal: true }
+  return { label: classText.together, votes: afterVotes, note: classText.finalAfter(afterMs), isFinal: true }
 }
 
 /** Returns the bars that are compared with the quorum. */
@@ -29,16 +29,16 @@ export function voteLanes(outcome: Outcome): Lane[] {
     return hitVotes === undefined || hit === 0
       ? []
       : [
-          { label: convicted > 0 ? c.excludedNode : c.affectedNodes(hit), votes: hitVotes },
-          { label: c.otherNodes, votes: voters - hitVotes }
+          { label: convicted > 0 ? classText.excludedNode : classText.affectedNodes(hit), votes: hitVotes },
+          { label: classText.otherNodes, votes: voters - hitVotes }
         ]
   // Until the check is complete, the host may not know all final blocks of a half. An outcome
   // from an older version has no verdict, and is shown as it was recorded.
   const isKnown = verdict === undefined || verdict.state === 'conclusive'
   const lanes = halves.map((half, i) => ({
-    label: c.halves[i]!,
+    label: classText.halves[i]!,
     votes: half.voters,
-    note: isKnown ? c.blocksOf(half.blocks.length, half.finals) : undefined,
+    note: isKnown ? classText.blocksOf(half.blocks.length, half.finals) : undefined,
     isFinal: isKnown && half.finals > 0
   }))
   const reconnection = reconnectionLane(outcome)
@@ -52,8 +52,8 @@ export function discardedBlocksOf({ halves }: Outcome, proposer: Hex): number {
 }
 
 function resumptionFact({ afterMs, resumedByCheckpoint }: Outcome): string {
-  if (resumedByCheckpoint === true) return c.resumedByCheckpoint
-  return afterMs === null ? c.finalSoon : `${c.together}: ${c.finalAfter(afterMs)}`
+  if (resumedByCheckpoint === true) return classText.resumedByCheckpoint
+  return afterMs === null ? classText.finalSoon : `${classText.together}: ${classText.finalAfter(afterMs)}`
 }
 
 function experimentFacts(outcome: Outcome): string[] {
@@ -62,20 +62,20 @@ function experimentFacts(outcome: Outcome): string[] {
   const serverHalf = serverHalfOf(outcome)
   if (halves !== null)
     return [
-      ...(serverHalf === null ? [] : [c.serverInSplit.ended(serverHalf)]),
+      ...(serverHalf === null ? [] : [classText.serverInSplit.ended(serverHalf)]),
       ...halves.flatMap(({ blocks, dropped }, i) =>
-        dropped ? [c.dropped(c.halves[i]!, dropped, blocks.filter(({ final }) => !final).length)] : []
+        dropped ? [classText.dropped(classText.halves[i]!, dropped, blocks.filter(({ final }) => !final).length)] : []
       ),
       ...(reconnectionLane(outcome) === null ? [resumptionFact(outcome)] : [])
     ]
-  if (verdict?.state === 'conclusive' && verdict.finding === 'recovered') return [c.withoutAuthority]
+  if (verdict?.state === 'conclusive' && verdict.finding === 'recovered') return [classText.withoutAuthority]
   // Only a slow node is about time. Beside the other drawings, the gaps would distract.
-  if (convicted > 0) return [c.convicted(convicted)]
-  if (outcome.name === 'out' && verdict?.state === 'conclusive') return [c.finals(finals, lastedMs)]
+  if (convicted > 0) return [classText.convicted(convicted)]
+  if (outcome.name === 'out' && verdict?.state === 'conclusive') return [classText.finals(finals, lastedMs)]
   return [
-    lostTurns > 0 ? c.results.lostTurns(lostTurns) : c.finals(finals, lastedMs),
-    ...(usualMs === null ? [] : [c.usual(usualMs)]),
-    c.longest(longestMs)
+    lostTurns > 0 ? classText.results.lostTurns(lostTurns) : classText.finals(finals, lastedMs),
+    ...(usualMs === null ? [] : [classText.usual(usualMs)]),
+    classText.longest(longestMs)
   ]
 }
 
@@ -88,6 +88,6 @@ export function resultFacts(outcome: Outcome, votersNow: number, hasCommittee = 
   if (name === 'campaign') return []
   const facts = experimentFacts(outcome)
   if (validatorsLeft !== undefined)
-    return [...facts, (hasCommittee ? hallText.refilled : c.validatorsLeft)(validatorsLeft)]
-  return name === 'pause' || voters === votersNow ? facts : [...facts, c.votesNow(voters, votersNow)]
+    return [...facts, (hasCommittee ? hallText.refilled : classText.validatorsLeft)(validatorsLeft)]
+  return name === 'pause' || voters === votersNow ? facts : [...facts, classText.votesNow(voters, votersNow)]
 }

@@ -1,7 +1,7 @@
 /** Draws what an experiment has shown, with the same figures as the lesson on that subject. */
 import type { Outcome } from '#shared/classroom/classroom'
 import { abbreviate } from '#core/text/graphemes'
-import { classText as c } from '#app/i18n/class/classroom'
+import { classText } from '#app/i18n/class/classroom'
 import { drawingText } from '#app/i18n/ui/drawings'
 import { avatarAt } from '#app/session/avatars/avatars'
 import type { Avatar } from '#app/session/avatars/avatars'
@@ -41,7 +41,7 @@ export function resultDrawing(outcome: Outcome, namesHidden: boolean): Marks | n
   if (first === undefined) return null
   if (name === 'lie') return twoSignedBlocks(first, outcome)
   if (name === 'slow')
-    return lostTurn(affected.length === 1 ? first : { ...first, name: c.live.students(affected.length) })
+    return lostTurn(affected.length === 1 ? first : { ...first, name: classText.live.students(affected.length) })
   // A seat stands for one vote, which is wrong if votes have weights.
   return affected.length + others.length === voters ? seatsWithout(affected, others, outcome.needed) : null
 }
@@ -50,7 +50,7 @@ function twoSignedBlocks(signer: Member, { equivocation }: Outcome): Marks {
   const heading = drawingText.block(equivocation?.height ?? '')
   const sheet = (version: 0 | 1): SignedMessage => ({ heading, version, signer, hash: equivocation?.hashes[version] })
   return [
-    label([MIDDLE, 10], c.drawings.signedBoth(signer.name), { isBold: true }),
+    label([MIDDLE, 10], classText.drawings.signedBoth(signer.name), { isBold: true }),
     proofOfEquivocation([MIDDLE, 101], sheet(0), sheet(1))
   ]
 }
@@ -67,13 +67,13 @@ function lostTurn(slow: Member): Marks {
     member([TURN.left, TURN.slow - 20], { ...slow, fault: 'slow' }, 46),
     line(moved(clockAt, 0, 30), [TURN.timeout, TURN.bottom], { ...EMPTY, stroke: COLOUR.warn }),
     arrow(start, moved(lateAt, -22, 0), EMPTY),
-    label(moved(start, 62, -14), c.drawings.allWait),
+    label(moved(start, 62, -14), classText.drawings.allWait),
     stopwatch(clockAt, 1, 22),
     label(moved(clockAt, 30, -8), drawingText.timeout, { anchor: 'start', colour: COLOUR.warn, isBold: true }),
     block(lateAt, slow.avatar.fill, '', TURN.blockSize),
     cross(moved(lateAt, 14, 14)),
-    tag(moved(lateAt, 0, 34), c.drawings.tooLate, 'warn'),
-    label(moved(nextAt, -34, 0), c.drawings.nextBest, { anchor: 'end' }),
+    tag(moved(lateAt, 0, 34), classText.drawings.tooLate, 'warn'),
+    label(moved(nextAt, -34, 0), classText.drawings.nextBest, { anchor: 'end' }),
     block(nextAt, COLOUR.paper, '', TURN.blockSize),
     tag(moved(nextAt, 48, 0), drawingText.final, 'good')
   ]
@@ -107,7 +107,7 @@ function seatsWithout(cutOff: Member[], voters: Avatar[], needed: number): Marks
     seats.places.map((at, i) =>
       voters[i] === undefined ? disc(at, seats.size / 2, EMPTY) : vote(at, voters[i], blockColour, seats.size)
     ),
-    tag([SPLIT.seats, SPLIT.verdict], isQuorum ? c.drawings.quorum : c.drawings.noQuorum, tone),
+    tag([SPLIT.seats, SPLIT.verdict], isQuorum ? classText.drawings.quorum : classText.drawings.noQuorum, tone),
     tear([SPLIT.tear, 6], [SPLIT.tear, RESULT_HEIGHT - 6]),
     label([SPLIT.outside, SPLIT.heading], drawingText.faults.cutOff, { isBold: true }),
     cutOff.map((student, i) =>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { checkDisplayName } from '#core/text/displayName'
-  import { studentText as s } from '#app/i18n/class/student'
+  import { studentText } from '#app/i18n/class/student'
   import { openClass } from '#app/session/openClass.svelte.js'
   import { VERBATIM } from '#app/ui/verbatim'
   import { admission } from './admission.svelte.ts'
@@ -20,7 +20,7 @@
   let { hasProof = false, onenter, onresume, children }: Props = $props()
   const id = $props.id()
   const checked = $derived(checkDisplayName(openClass.typedName))
-  const problem = $derived(admission.problem && s.code.problems[admission.problem])
+  const problem = $derived(admission.problem && studentText.code.problems[admission.problem])
   let code = $state('')
   let codeField = $state<HTMLInputElement>()
 
@@ -45,7 +45,7 @@
 
 {#snippet codeRow()}
   {#if admission.needsTypedCode && !hasProof}
-    <label for={id}><strong>{s.code.label}</strong></label>
+    <label for={id}><strong>{studentText.code.label}</strong></label>
     <input
       {id}
       translate="no"
@@ -65,14 +65,16 @@
 {/snippet}
 
 {#if admission.student?.isPresent && !hasProof}
-  <p class="small">{s.known.inUse(admission.student.name)}</p>
+  <p class="small">{studentText.known.inUse(admission.student.name)}</p>
 {:else if admission.student && !hasProof}
-  <p><button class="button" type="button" onclick={resume}>{s.known.resume(admission.student.name)}</button></p>
-  <p class="small muted">{s.known.orElse}</p>
+  <p>
+    <button class="button" type="button" onclick={resume}>{studentText.known.resume(admission.student.name)}</button>
+  </p>
+  <p class="small muted">{studentText.known.orElse}</p>
 {/if}
 <NameForm
   bind:name={openClass.typedName}
-  action={s.join(checked.ok ? checked.value : '')}
+  action={studentText.join(checked.ok ? checked.value : '')}
   onsubmit={submit}
   above={codeRow}
   {children}

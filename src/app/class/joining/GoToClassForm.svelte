@@ -4,21 +4,23 @@
   import ClassAddressForm from '../address/ClassAddressForm.svelte'
 
   /** Leads a student from a copy of the page that has no server to the address on the projector. */
-  const t = classText.addressForm
+  const addressFormText = classText.addressForm
   let isOpen = $state(false)
   let progress = $state('')
 
   function openClass(url: URL) {
-    progress = t.opening(url.host)
+    progress = addressFormText.opening(url.host)
     location.href = url.href
   }
 </script>
 
 {#await serverAbsent then}
-  <button class="link" type="button" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}>{t.open}</button>
+  <button class="link" type="button" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}>
+    {addressFormText.open}
+  </button>
   {#if isOpen}
     <div class="card" {@attach card => card.querySelector('input')?.focus()}>
-      <ClassAddressForm label={t.label} action={t.go} {progress} onaddress={openClass} />
+      <ClassAddressForm label={addressFormText.label} action={addressFormText.go} {progress} onaddress={openClass} />
     </div>
   {/if}
 {/await}

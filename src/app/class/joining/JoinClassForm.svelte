@@ -8,8 +8,8 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
   import { useApp } from '#app/session/appContext'
-  import { t } from '#app/i18n'
-  import { studentText as s } from '#app/i18n/class/student'
+  import { commonText } from '#app/i18n'
+  import { studentText } from '#app/i18n/class/student'
   import { headcountOf } from '#shared/classroom/hall'
   import { allowAwakeVideoOnTap } from '#app/ui/awakeVideo'
   import { useOtherParts } from '../../room/otherParts.ts'
@@ -98,36 +98,36 @@
 
 {#if lesson}
   <div class="card">
-    <p class="small muted">{s.in(headcountOf(lesson).here)}</p>
-    {#if lesson.isClosed}<p class="caution">{s.closed}</p>{/if}
+    <p class="small muted">{studentText.in(headcountOf(lesson).here)}</p>
+    {#if lesson.isClosed}<p class="caution">{studentText.closed}</p>{/if}
     <ClassEntryForm hasProof={formerToken !== undefined} onenter={join} onresume={start}>
       <label class="watch">
         <input type="checkbox" bind:checked={onlyWatches} />
-        <span>{s.watchChoice} <span class="small muted below">{s.watchChoiceMore}</span></span>
+        <span>{studentText.watchChoice} <span class="small muted below">{studentText.watchChoiceMore}</span></span>
       </label>
     </ClassEntryForm>
-    <a class="small" href="#/check">{t.checkConnection}</a>
+    <a class="small" href="#/check">{commonText.checkConnection}</a>
     {#if admission.needsTypedCode}
-      <button class="link small" type="button" onclick={visit}>{s.outside.visit}</button>
+      <button class="link small" type="button" onclick={visit}>{studentText.outside.visit}</button>
     {/if}
   </div>
 {:else if isExpected}
   <div class="card">
     <div class="stack" role="status">
       {#if lastRequest === 'answered'}
-        <h2>{s.waiting.heading}</h2>
-        <p>{s.waiting.more}</p>
+        <h2>{studentText.waiting.heading}</h2>
+        <p>{studentText.waiting.more}</p>
         {#if admission.student}
-          <p>{s.waiting.known(admission.student.name)}</p>
+          <p>{studentText.waiting.known(admission.student.name)}</p>
         {:else if admission.problem === 'outdated'}
-          <p class="caution">{s.waiting.outdatedLink}</p>
+          <p class="caution">{studentText.waiting.outdatedLink}</p>
         {/if}
       {:else}
-        <p>{lastRequest === 'pending' ? s.waiting.asking : s.waiting.unanswered}</p>
+        <p>{lastRequest === 'pending' ? studentText.waiting.asking : studentText.waiting.unanswered}</p>
       {/if}
     </div>
     {#if admission.student}<EarlierResultsButton />{/if}
-    <button class="link" type="button" onclick={() => session.tab.join()}>{s.waiting.enterRoom}</button>
+    <button class="link" type="button" onclick={() => session.tab.join()}>{studentText.waiting.enterRoom}</button>
   </div>
 {/if}
 

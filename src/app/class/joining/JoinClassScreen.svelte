@@ -2,7 +2,7 @@
   import type { ClassBoard } from '#shared/classroom/classroom'
   import { headcountOf } from '#shared/classroom/hall'
   import { hallText } from '#app/i18n/class/hall'
-  import { studentText as s } from '#app/i18n/class/student'
+  import { studentText } from '#app/i18n/class/student'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { avatarAt } from '#app/session/avatars/avatars'
   import JoinPanel from '../../room/joining/JoinPanel.svelte'
@@ -13,15 +13,15 @@
 
 <div class="join-class">
   <div class="stack wide">
-    <h1 tabindex="-1">{s.joinHeading}</h1>
-    <p class="muted">{board?.committee ? hallText.joinLead : s.joinLead}</p>
+    <h1 tabindex="-1">{studentText.joinHeading}</h1>
+    <p class="muted">{board?.committee ? hallText.joinLead : studentText.joinLead}</p>
     <JoinPanel />
   </div>
   {#if board}
     {const present = $derived(board.pupils.filter(({ state }) => state === 'here'))}
     {const unlisted = $derived(headcountOf(board).here - present.length)}
     <section class="stack wide" aria-labelledby="already-here">
-      <h2 id="already-here">{s.alreadyHere}</h2>
+      <h2 id="already-here">{studentText.alreadyHere}</h2>
       <ul>
         {#each [board.server, ...present] as { publicKey, name, place, face } (publicKey)}
           {const isServer = $derived(publicKey === board.server.publicKey)}
@@ -29,7 +29,7 @@
             <Avatar known={avatarAt(face ?? place)} size="44px" eyes="open" />
             {#if isServer}
               <strong class="small" translate="no" dir="auto">{name}</strong>
-              <span class="small muted">{board.address === '' ? s.hostTab : s.server}</span>
+              <span class="small muted">{board.address === '' ? studentText.hostTab : studentText.server}</span>
             {/if}
           </li>
         {/each}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { checkDisplayName } from '#core/text/displayName'
-  import { studentText as s } from '#app/i18n/class/student'
+  import { studentText } from '#app/i18n/class/student'
   import { nameProblem } from '#app/ui/nameFeedback'
   import NameInput from '#app/ui/NameInput.svelte'
 
@@ -39,11 +39,11 @@
 
 <form class="stack" onsubmit={submit} novalidate>
   {@render above?.()}
-  <label for="class-name"><strong>{s.name}</strong></label>
+  <label for="class-name"><strong>{studentText.name}</strong></label>
   <NameInput id="class-name" required autocomplete="given-name" enterkeyhint="go" bind:value={name} bind:rejection>
     <button class="button primary" type="submit" aria-busy={isSubmitting}>{action}</button>
   </NameInput>
-  <p class="small muted">{s.whoSees}</p>
+  <p class="small muted">{studentText.whoSees}</p>
   {@render children?.()}
 </form>
 

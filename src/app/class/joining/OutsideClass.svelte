@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import type { ClassBoard } from '#shared/classroom/classroom'
-  import { studentText as s } from '#app/i18n/class/student'
+  import { studentText } from '#app/i18n/class/student'
   import { getNamedRoom } from '#app/session/namedRoom.svelte.js'
   import { offeredCode } from '#app/session/offeredCode.svelte.js'
   import { openClass } from '#app/session/openClass.svelte.js'
@@ -33,11 +33,13 @@
 </script>
 
 {#if !board.isOver || admission.wasErased}
-  <section class={['card', 'stack', { isOpen }]} aria-label={s.outside.label}>
+  <section class={['card', 'stack', { isOpen }]} aria-label={studentText.outside.label}>
     <p class="flow apart">
-      <span class="small" role="status">{admission.wasErased ? s.outside.erased : s.outside.notice}</span>
+      <span class="small" role="status">
+        {admission.wasErased ? studentText.outside.erased : studentText.outside.notice}
+      </span>
       <button class="link small" type="button" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}>
-        {isOpen ? s.outside.close : s.outside.open}
+        {isOpen ? studentText.outside.close : studentText.outside.open}
       </button>
     </p>
     {#if isOpen}

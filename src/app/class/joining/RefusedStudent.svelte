@@ -1,6 +1,6 @@
 <script lang="ts">
   import { useApp } from '#app/session/appContext'
-  import { studentText as s } from '#app/i18n/class/student'
+  import { studentText } from '#app/i18n/class/student'
   import { classNameOf } from './className.ts'
   import { enterAs } from './ownPlace.ts'
   import NameForm from './NameForm.svelte'
@@ -21,13 +21,13 @@
 </script>
 
 {#if refusal.code === 'return-waiting'}
-  <p class="caution" role="status">{s.back.waiting(status?.name ?? '')}</p>
+  <p class="caution" role="status">{studentText.back.waiting(status?.name ?? '')}</p>
 {:else}
-  <p class="caution" role="status">{refusal.message} {s.keepsTrying}</p>
+  <p class="caution" role="status">{refusal.message} {studentText.keepsTrying}</p>
   {#if isNewcomer}
     <div class="card stack wide">
-      <p>{s.back.refused}</p>
-      <NameForm bind:name action={s.back.action} onsubmit={claim} />
+      <p>{studentText.back.refused}</p>
+      <NameForm bind:name action={studentText.back.action} onsubmit={claim} />
     </div>
   {/if}
 {/if}

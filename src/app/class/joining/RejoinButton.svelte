@@ -1,6 +1,6 @@
 <script lang="ts">
   import { useApp } from '#app/session/appContext'
-  import { volunteerText as v } from '#app/i18n/class/volunteer'
+  import { volunteerText } from '#app/i18n/class/volunteer'
   import { eraseAgent } from '#app/session/node/replaceNode'
   import type { StudentClient } from '../student/studentClient.svelte.ts'
 
@@ -18,4 +18,4 @@
   }
 </script>
 
-<p><button class="button primary" type="button" onclick={rejoinAsNewNode}>{v.newNode}</button></p>
+<p><button class="button primary" type="button" onclick={rejoinAsNewNode}>{volunteerText.newNode}</button></p>

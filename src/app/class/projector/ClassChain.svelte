@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ClassBlock, ClassBoard } from '#shared/classroom/classroom'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { avatarAt } from '#app/session/avatars/avatars'
   import FittedName from './FittedName.svelte'
 
@@ -32,10 +32,10 @@
 
 <!-- A scrollable region must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<ol aria-label={c.chain} tabindex="0" style:--slots={slots}>
+<ol aria-label={classText.chain} tabindex="0" style:--slots={slots}>
   {#if shared !== null}
     <li class={['final', 'all', { skips: isAfterGap }]}>
-      <strong>{c.lastShared(shared.height)}</strong>
+      <strong>{classText.lastShared(shared.height)}</strong>
     </li>
   {/if}
   {#each shown as block (block.height)}
@@ -43,12 +43,12 @@
     <li class={{ final: block.final }}>
       <span class="number">
         {#if proposer}<Avatar known={avatarAt(proposer.face ?? proposer.place)} size="1.6em" eyes="open" />{/if}
-        {c.block(block.height)}
+        {classText.block(block.height)}
       </span>
       {#if proposer && !board.namesHidden}
         <span class="proposer"><FittedName name={proposer.name} /></span>
       {/if}
-      <span class="visually-hidden">{block.final ? c.final : c.notFinal}</span>
+      <span class="visually-hidden">{block.final ? classText.final : classText.notFinal}</span>
     </li>
   {/each}
 </ol>

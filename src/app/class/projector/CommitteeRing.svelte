@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
   import type { Hex } from '#shared/hex'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { hallText } from '#app/i18n/class/hall'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { avatarAt, UNKNOWN_AVATAR } from '#app/session/avatars/avatars'
@@ -65,7 +65,8 @@
         {/key}
       {:else if showsVotes}
         <p class="key">
-          <span class="voted"></span>{c.states.voted}&ensp;<span class="missing"></span>{c.states.missing}
+          <span class="voted"></span>{classText.states.voted}&ensp;<span class="missing"></span
+          >{classText.states.missing}
         </p>
       {/if}
     </div>

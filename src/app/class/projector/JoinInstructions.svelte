@@ -4,7 +4,7 @@
   import type { ClassInvitation } from '#shared/classroom/group'
   import QrCode from '#app/ui/QrCode.svelte'
   import { addressText } from '#app/i18n/class/classAddress'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { addressWarning } from '../address/addressWarning.ts'
   import { urlOfAddress } from '../address/classAddress.ts'
   import LocalLink from '../address/LocalLink.svelte'
@@ -26,7 +26,7 @@
   const MAX_LARGE_ADDRESS_LENGTH = 26
 </script>
 
-<section class={size} aria-label={c.howToJoin}>
+<section class={size} aria-label={classText.howToJoin}>
   {#if advertised && (isLost || advertised.offline)}
     <p class="withheld" role="status">
       {#if !isLost}
@@ -45,15 +45,15 @@
       </p>
       {#if invitation}
         <p class={['code-label', { rationed: invitation.isRationed }]}>
-          {invitation.isRationed ? c.scanInstead : c.codeLabel}
+          {invitation.isRationed ? classText.scanInstead : classText.codeLabel}
         </p>
         <p class="join-code" translate="no">{formatCode(invitation.code)}</p>
       {:else}
-        <p class="code-label">{c.askForCode}</p>
+        <p class="code-label">{classText.askForCode}</p>
       {/if}
     </div>
     <div class="qr">
-      <QrCode text={invitation ? invitationUrl(pageUrl, invitation.secret) : pageUrl} label={c.qr} plain />
+      <QrCode text={invitation ? invitationUrl(pageUrl, invitation.secret) : pageUrl} label={classText.qr} plain />
     </div>
   {/if}
 </section>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ClassBoard } from '#shared/classroom/classroom'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import ClassChain from './ClassChain.svelte'
 
   /** Shows the newest blocks of the host's node, and the votes that it has verified for one. */
@@ -15,13 +15,15 @@
   <ClassChain {board} {blocks} slots={isNarrow ? 3 : 5} />
   {#if tally}
     <div class={['tally', tally.status]}>
-      <p>{c.tally(tally)}</p>
+      <p>{classText.tally(tally)}</p>
       {#if tally.status !== 'checkpoint'}
         <div class="bar" aria-hidden="true">
           <span class="votes" style:width="{(100 * tally.votes) / tally.total}%"></span>
           <span class="quorum" style:left="{(100 * tally.needed) / tally.total}%"></span>
         </div>
-        <p class="needed">{c.votesNeeded(tally.needed)} {tally.status === 'final' ? c.laterVotes : ''}</p>
+        <p class="needed">
+          {classText.votesNeeded(tally.needed)} {tally.status === 'final' ? classText.laterVotes : ''}
+        </p>
       {/if}
     </div>
   {/if}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ClassBoard, PartitionSide } from '#shared/classroom/classroom'
   import { classAppText } from '#app/i18n/class/classApps'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { splitAppText } from '#app/i18n/class/splitApp'
   import FailedPart from '#app/ui/FailedPart.svelte'
   import { quorumHindrance } from '../boardText.ts'
@@ -42,12 +42,18 @@
     )}
     {const hindrance = $derived(quorumHindrance(board, i))}
     <section>
-      <h2>{c.halves[i]} <span>{c.ofVotes(half.voters, board.voters)}</span></h2>
+      <h2>{classText.halves[i]} <span>{classText.ofVotes(half.voters, board.voters)}</span></h2>
       {#if app}
         <div class="app">
           {#await import('../apps/HalfApp.svelte') then { default: HalfApp }}
             {#key app.launch}
-              <HalfApp {app} {board} {half} {actions} title={splitAppText.frameTitle(app.title, c.halves[i]!)} />
+              <HalfApp
+                {app}
+                {board}
+                {half}
+                {actions}
+                title={splitAppText.frameTitle(app.title, classText.halves[i]!)}
+              />
             {/key}
           {:catch}
             <FailedPart />
@@ -61,7 +67,9 @@
         shared={{ height: half.sharedHeight }}
       />
       {#if !isNarrow && !app}
-        <p class="note" style:visibility={half.blocks.every(({ final }) => final) ? 'hidden' : null}>{c.tentative}</p>
+        <p class="note" style:visibility={half.blocks.every(({ final }) => final) ? 'hidden' : null}>
+          {classText.tentative}
+        </p>
         <StudentGrid
           {board}
           {students}
@@ -78,14 +86,14 @@
       {/if}
       <div class="quorum">
         {#if hindrance !== null}
-          <p class="cannot"><span aria-hidden="true">✕</span> {c.cannotFinal}</p>
+          <p class="cannot"><span aria-hidden="true">✕</span> {classText.cannotFinal}</p>
           <p class="why">{hindrance}</p>
         {:else if missing === 0}
-          <p class="can"><span aria-hidden="true">✓</span> {c.canFinal}</p>
-          <p class="why">{c.enough(board.needed)}</p>
+          <p class="can"><span aria-hidden="true">✓</span> {classText.canFinal}</p>
+          <p class="why">{classText.enough(board.needed)}</p>
         {:else}
-          <p class="cannot"><span aria-hidden="true">✕</span> {c.cannotFinal}</p>
-          <p class="why">{c.missing(board.needed, half.voters)}</p>
+          <p class="cannot"><span aria-hidden="true">✕</span> {classText.cannotFinal}</p>
+          <p class="why">{classText.missing(board.needed, half.voters)}</p>
         {/if}
       </div>
     </section>

@@ -4,7 +4,7 @@
   import type { ClassInvitation } from '#shared/classroom/group'
   import { partsOf } from '#shared/classroom/questionParts'
   import { classAppText } from '#app/i18n/class/classApps'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { pauseText } from '#app/i18n/class/pausedRoom'
   import FailedPart from '#app/ui/FailedPart.svelte'
   import { fitToScreen } from './fitToScreen.ts'
@@ -72,8 +72,8 @@
     if (question === null || experiment !== null || showsResult) return voterCountText(board)
     // A prediction needs the number of voters, which a committee's ring already shows.
     return question.about === null || board.committee
-      ? c.everyoneAnswers
-      : `${c.everyoneAnswers} ${voterCountText(board)}`
+      ? classText.everyoneAnswers
+      : `${classText.everyoneAnswers} ${voterCountText(board)}`
   })
   const isAboutQuestion = $derived(
     question !== null && experiment === null && (outcome === null || question.counts !== null)
@@ -121,7 +121,7 @@
         <p class="notice" role="status">
           {notice}
         </p>
-      {:else if title.more && !(hasNoAddress && title.more === c.open)}
+      {:else if title.more && !(hasNoAddress && title.more === classText.open)}
         <p>{title.more}</p>
       {/if}
       {#if !isEmpty}
@@ -130,7 +130,7 @@
             &ensp;<span class="rules">
               {rulesText(board)}
             </span>
-          {/if}{#if remainingMs !== null}&ensp;<span class="left">{c.left(remainingMs)}</span>{/if}
+          {/if}{#if remainingMs !== null}&ensp;<span class="left">{classText.left(remainingMs)}</span>{/if}
         </p>
       {/if}
     </div>
@@ -155,8 +155,8 @@
       </p>
     {:else if experiment?.obstacle}
       <p class="warning" role="status">
-        <strong>{c.readiness.running}</strong>
-        {c.readiness.obstacles[experiment.obstacle]}
+        <strong>{classText.readiness.running}</strong>
+        {classText.readiness.obstacles[experiment.obstacle]}
       </p>
     {/if}
     {#if question && hasDetails}<QuestionDetails text={question.text} />{/if}

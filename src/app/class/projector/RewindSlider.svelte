@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ClassBoard } from '#shared/classroom/classroom'
   import { notUnicodeMessage } from '#shared/text/fileText'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { teacherText } from '#app/i18n/class/teacherScreen'
   import { saveFile } from '#app/ui/saveFile'
   import type { ClassHistory } from '../classHistory.svelte.ts'
@@ -43,7 +43,7 @@
     event.currentTarget.value = ''
     if (file === undefined) return
     const outcome = await classHistory.open(file)
-    problem = { opened: null, 'not-a-class': c.notAClass, 'not-unicode': notUnicodeMessage(file.name) }[outcome]
+    problem = { opened: null, 'not-a-class': classText.notAClass, 'not-unicode': notUnicodeMessage(file.name) }[outcome]
     if (outcome === 'opened') onseek(classHistory.frames[0]!.at)
   }
 </script>
@@ -53,8 +53,8 @@
     <div>
       <input
         type="range"
-        aria-label={c.rewind}
-        aria-valuetext={c.ago(last - (at ?? last))}
+        aria-label={classText.rewind}
+        aria-valuetext={classText.ago(last - (at ?? last))}
         min={first}
         max={end}
         step={STEP_MS}
@@ -68,24 +68,31 @@
           <span style:left={shareOf(from - first)} style:width={shareOf(to - from)}>{i + 1}</span>
         {/each}
       </div>
-      <p class="small muted"><span>{c.ago(last - first)}</span><span>{c.ago(last - (at ?? last))}</span></p>
+      <p class="small muted">
+        <span>{classText.ago(last - first)}</span><span>{classText.ago(last - (at ?? last))}</span>
+      </p>
     </div>
   {/if}
   <div class="actions">
     <!-- An experiment's last moment shows the most, such as all blocks of each half. -->
     {#each experiments as { name, from, to }, i (from)}
       <button class="button" type="button" onclick={() => onseek(to)}>
-        {teacherText.replay.experiment(i + 1, c.experiments[name].name)}
+        {teacherText.replay.experiment(i + 1, classText.experiments[name].name)}
       </button>
     {/each}
     {#if classHistory.frames.length > 0}
       <button class="button" type="button" onclick={() => saveFile('quorumble-class.json', classHistory.toText(named))}>
-        {c.saveClass}
+        {classText.saveClass}
       </button>
     {/if}
     {#if openable}
       <label class="button">
-        {c.openFile}<input class="visually-hidden" type="file" accept=".json,application/json" onchange={openFile} />
+        {classText.openFile}<input
+          class="visually-hidden"
+          type="file"
+          accept=".json,application/json"
+          onchange={openFile}
+        />
       </label>
     {/if}
   </div>

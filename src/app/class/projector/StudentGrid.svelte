@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { rosterText } from '#app/i18n/class/roster'
   import { avatarAt } from '#app/session/avatars/avatars'
   import { eyesOf, serverAsStudent, stateText } from '../boardText.ts'
@@ -51,7 +51,7 @@
 <div bind:clientWidth={width} bind:clientHeight={height}>
   <ul
     class={{ beside: layout.isBeside, half: isHalf }}
-    aria-label={c.participants}
+    aria-label={classText.participants}
     style:--columns={layout.columns}
     style:--font="{layout.fontPx}px"
   >
@@ -60,7 +60,7 @@
         <li aria-hidden="true"><span class="seat"></span></li>
       {:else}
         {const state = $derived(stateText(student, board))}
-        {const label = $derived(student.isSimulated && state === c.states.votes ? rosterText.simulated : state)}
+        {const label = $derived(student.isSimulated && state === classText.states.votes ? rosterText.simulated : state)}
         {const isTarget = $derived(!isHalf && student.part !== null)}
         {const isMissing = $derived(board.experiment !== null && student.voted === false)}
         <li class={{ faded: student.state === 'gone' || isMissing || (isHalf && !student.votes) }}>

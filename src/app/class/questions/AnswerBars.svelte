@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ClassQuestion } from '#shared/classroom/classroom'
   import { MAX_LISTED_STUDENTS } from '#shared/classroom/hall'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { hallText } from '#app/i18n/class/hall'
   import { letterOf } from './letterOf.ts'
 
@@ -33,7 +33,7 @@
           <span class="letter">{letterOf(i)}</span>
           <span>
             <strong dir="auto">{option}</strong>{#if isRight}
-              <span class="good">&nbsp;✓&nbsp;{c.right}</span>
+              <span class="good">&nbsp;✓&nbsp;{classText.right}</span>
             {/if}
           </span>
         </p>

@@ -2,7 +2,7 @@
   import { tick } from 'svelte'
   import type { OwnQuestion, PreparedList } from '#shared/classroom/classroom'
   import { partsOf } from '#shared/classroom/questionParts'
-  import { editorText as q } from '#app/i18n/class/questionEditor'
+  import { editorText } from '#app/i18n/class/questionEditor'
   import { returnFocus } from '#app/ui/returnFocus'
   import type { ClassClient } from '../classClient.svelte.ts'
   import { letterOf } from './letterOf.ts'
@@ -17,7 +17,7 @@
   }
   /** The editor of the teacher's own questions, and the saved ones, each with a button that asks it. */
   let { client, questions, onask }: Props = $props()
-  const p = q.prepared
+  const preparedText = editorText.prepared
   let isEditing = $state(loadUnsaved(true) !== null)
   const showUnsavedText = (details: HTMLDetailsElement) => {
     if ((loadUnsaved(true) ?? loadUnsaved(false)) !== null) details.open = true
@@ -41,16 +41,16 @@
 
 <details class="card" bind:this={card} {@attach showUnsavedText}>
   <summary>
-    <strong>{p.title}</strong>
-    {#if questions.length > 0}<span class="small muted">{p.progress(asked, questions.length)}</span>{/if}
+    <strong>{preparedText.title}</strong>
+    {#if questions.length > 0}<span class="small muted">{preparedText.progress(asked, questions.length)}</span>{/if}
   </summary>
   <div hidden={isEditing}><QuestionEditor {client} saved={questions} {onask} onclose={closeEditor} /></div>
   {#if isEditing}
     <QuestionEditor {client} saved={questions} replaces onclose={closeEditor} />
   {:else if questions.length > 0}
     <p class="saved flow apart">
-      <strong>{p.editLabel}</strong>
-      <button class="button" type="button" bind:this={editButton} onclick={openEditor}>{p.edit}</button>
+      <strong>{preparedText.editLabel}</strong>
+      <button class="button" type="button" bind:this={editButton} onclick={openEditor}>{preparedText.edit}</button>
     </p>
     <ol>
       {#each questions as question, i (i)}
@@ -60,7 +60,7 @@
             <p>
               <strong>{i + 1}. <bdi>{partsOf(text).heading}</bdi></strong>{#if isAsked}
                 &ensp;<span class="small tag">
-                  {p.asked}
+                  {preparedText.asked}
                 </span>
               {/if}
             </p>
@@ -68,7 +68,7 @@
             <p class="small muted options">
               {#each options as option, k (k)}
                 <span class={{ good: k === correct }}>
-                  {letterOf(k)}) <bdi>{option}</bdi>{#if k === correct}&nbsp;✓&nbsp;{p.correct}{/if}
+                  {letterOf(k)}) <bdi>{option}</bdi>{#if k === correct}&nbsp;✓&nbsp;{preparedText.correct}{/if}
                 </span>
               {/each}
             </p>
@@ -76,11 +76,11 @@
           <button
             class="button"
             type="button"
-            aria-label={isAsked ? p.askNumberAgain(i + 1) : p.askNumber(i + 1)}
+            aria-label={isAsked ? preparedText.askNumberAgain(i + 1) : preparedText.askNumber(i + 1)}
             disabled={client.board?.experiment !== null}
             onclick={() => onask(question)}
           >
-            {isAsked ? p.askAgain : p.ask}
+            {isAsked ? preparedText.askAgain : preparedText.ask}
           </button>
         </li>
       {/each}

@@ -3,7 +3,7 @@
   import { SvelteMap } from 'svelte/reactivity'
   import { fingerprintOf, MAX_PREPARED_QUESTIONS, questionsBeyond } from '#shared/classroom/classQuestions'
   import type { OwnQuestion } from '#shared/classroom/classroom'
-  import { editorText as q } from '#app/i18n/class/questionEditor'
+  import { editorText } from '#app/i18n/class/questionEditor'
   import { pickedFiles } from '#app/ui/pickedFiles'
   import type { ClassClient } from '../classClient.svelte.ts'
   import ColumnPicker from './ColumnPicker.svelte'
@@ -25,7 +25,7 @@
   }
   /** The text of the teacher's questions, which is checked and previewed as it is typed, pasted or opened. */
   let { client, saved, replaces = false, onask, onclose }: Props = $props()
-  const p = q.prepared
+  const preparedText = editorText.prepared
   const id = $props.id()
   const currentList = (): Base => ({ revision: client.prepared?.revision, questions: replaces ? [...saved] : [] })
   const start = untrack(
@@ -82,17 +82,17 @@
     const added = questionsBeyond([...base.questions, ...questions], saved)
     if (added.length > 0) text = formatQuestions([...questions, ...added])
     base = currentList()
-    failure = p.changed(added.length)
+    failure = preparedText.changed(added.length)
   }
 
   async function openFile(input: HTMLInputElement) {
     const [file] = pickedFiles(input)
     if (file === undefined) return
     const read = await readQuestionFile(file)
-    failure = 'problem' in read ? p.fileProblem(file.name, read.problem) : ''
+    failure = 'problem' in read ? preparedText.fileProblem(file.name, read.problem) : ''
     caution = ''
     if ('problem' in read) return
-    if (read.sheet !== undefined) caution = p.sheet(read.sheet)
+    if (read.sheet !== undefined) caution = preparedText.sheet(read.sheet)
     text = read.text
     isPartlySaved = false
     ticks.clear()
@@ -105,7 +105,7 @@
 
   /** The text stays, because the teacher may want to mend the other questions. */
   function noteSaved() {
-    caution = p.partlySaved(chosen.length)
+    caution = preparedText.partlySaved(chosen.length)
     isPartlySaved = true
     tick(chosen, false)
   }
@@ -130,15 +130,15 @@
     // An edit that left out a question with a mistake would delete it.
     if (problems[0] !== undefined && (replaces || questions.length === 0)) return selectLine(problems[0].line)
     if (isSaving) return
-    failure = countNew(chosen) > freePlaces ? p.noRoom(freePlaces, countNew(chosen)) : ''
-    if (chosen.length === 0 && questions.length > 0) failure = p.noneTicked
+    failure = countNew(chosen) > freePlaces ? preparedText.noRoom(freePlaces, countNew(chosen)) : ''
+    if (chosen.length === 0 && questions.length > 0) failure = preparedText.noneTicked
     if (failure !== '') return
     isSaving = true
     const rejection = await client.saveQuestions(chosen, replaces ? (base.revision ?? '') : undefined)
     isSaving = false
     if (rejection === null && (replaces || isAllChosen)) close()
     else if (rejection === null) noteSaved()
-    else if (rejection === '') failure = p.notSaved
+    else if (rejection === '') failure = preparedText.notSaved
     else if (replaces && client.prepared?.revision !== base.revision) takeInOtherChanges()
     else failure = rejection
   }
@@ -147,15 +147,15 @@
 <svelte:window onbeforeunload={event => survivesReload || event.preventDefault()} />
 
 <form class="stack" onsubmit={save}>
-  <label for={id}>{replaces ? p.editLabel : p.label}</label>
-  <p id="{id}-hint" class="small muted">{p.hint}</p>
+  <label for={id}>{replaces ? preparedText.editLabel : preparedText.label}</label>
+  <p id="{id}-hint" class="small muted">{preparedText.hint}</p>
   <textarea
     {id}
     dir="auto"
     rows={replaces || saved.length === 0 ? 9 : 5}
     required={!replaces}
     readonly={isSaving}
-    placeholder={p.example}
+    placeholder={preparedText.example}
     aria-describedby="{id}-hint"
     aria-invalid={problems.length > 0}
     bind:this={field}
@@ -165,11 +165,13 @@
   <div class="stack" role="status">
     {#if !isEmpty && showsPreview}
       <p>
-        <strong>{p.found(questions.length, questions.filter(({ correct }) => correct !== null).length)}</strong>
-        {#if problems.length > 0}<span class="error">{p.unusable(problems.length)}</span>{/if}
-        {#if !doAllFit}{p.choose(freePlaces)}{/if}
-        {#if skipped.length > 0}{p.skipped(skipped)}{/if}
-        {#if hasFinalStars}{p.finalStars}{/if}
+        <strong>
+          {preparedText.found(questions.length, questions.filter(({ correct }) => correct !== null).length)}
+        </strong>
+        {#if problems.length > 0}<span class="error">{preparedText.unusable(problems.length)}</span>{/if}
+        {#if !doAllFit}{preparedText.choose(freePlaces)}{/if}
+        {#if skipped.length > 0}{preparedText.skipped(skipped)}{/if}
+        {#if hasFinalStars}{preparedText.finalStars}{/if}
       </p>
     {/if}
   </div>
@@ -186,30 +188,32 @@
     />
   {/if}
   <div role="status">
-    {#if detached.length > 0}<p class="caution">{p.detached(detached)}</p>{/if}
+    {#if detached.length > 0}<p class="caution">{preparedText.detached(detached)}</p>{/if}
     {#if caution}<p class="caution">{caution}</p>{/if}
   </div>
   {#if failure}<p class="error" role="alert">{failure}</p>{/if}
   <div class="actions">
     <button class="button primary" type="submit">
       {#if isSaving}
-        {p.saving}
+        {preparedText.saving}
       {:else}
         {isEmpty && replaces
-          ? p.removeAll
+          ? preparedText.removeAll
           : isAllChosen || questions.length === 0
-            ? p.save(questions.length)
-            : p.saveSome(chosen.length, entries.length)}
+            ? preparedText.save(questions.length)
+            : preparedText.saveSome(chosen.length, entries.length)}
       {/if}
     </button>
-    {#if isPartlySaved && !isEmpty}<button class="button" type="button" onclick={close}>{p.clear}</button>{/if}
-    {#if offersAsking}<button class="button" type="button" onclick={askNow}>{p.askNow}</button>{/if}
+    {#if isPartlySaved && !isEmpty}
+      <button class="button" type="button" onclick={close}>{preparedText.clear}</button>
+    {/if}
+    {#if offersAsking}<button class="button" type="button" onclick={askNow}>{preparedText.askNow}</button>{/if}
     <label class="button">
-      {p.open}<input class="visually-hidden" type="file" onchange={event => openFile(event.currentTarget)} />
+      {preparedText.open}<input class="visually-hidden" type="file" onchange={event => openFile(event.currentTarget)} />
     </label>
-    {#if replaces}<button class="button" type="button" onclick={close}>{p.cancel}</button>{/if}
+    {#if replaces}<button class="button" type="button" onclick={close}>{preparedText.cancel}</button>{/if}
   </div>
-  {#if saved.length === 0}<p class="small muted">{p.kept}</p>{/if}
+  {#if saved.length === 0}<p class="small muted">{preparedText.kept}</p>{/if}
 </form>
 
 <style>

@@ -20,28 +20,30 @@
    * A question that cannot be used has its problem in its place.
    */
   let { entries, ticked, ontick, onshowline }: Props = $props()
-  const p = editorText.prepared
+  const preparedText = editorText.prepared
   const usable = $derived(entries.flatMap(entry => (isProblem(entry) ? [] : entry)))
 </script>
 
-<section class="stack" aria-label={p.preview}>
+<section class="stack" aria-label={preparedText.preview}>
   {#if usable.length > 0}
-    <p><strong>{p.preview}.</strong> <span class="small muted">{p.previewMore}</span></p>
+    <p><strong>{preparedText.preview}.</strong> <span class="small muted">{preparedText.previewMore}</span></p>
   {/if}
   {#if ticked !== null}
     <p class="flow">
-      <button class="link" type="button" onclick={() => ontick(usable, true)}>{p.tickAll}</button>
-      <button class="link" type="button" onclick={() => ontick(usable, false)}>{p.tickNone}</button>
+      <button class="link" type="button" onclick={() => ontick(usable, true)}>{preparedText.tickAll}</button>
+      <button class="link" type="button" onclick={() => ontick(usable, false)}>{preparedText.tickNone}</button>
     </p>
   {/if}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <ol tabindex="0" aria-label={p.list}>
+  <ol tabindex="0" aria-label={preparedText.list}>
     {#each entries as entry, i (i)}
       {#if isProblem(entry)}
         <li class="question unusable">
           <p class="error">
             {#if entry.code !== 'text-too-long'}
-              <button class="link" type="button" onclick={() => onshowline(entry.line)}>{p.line(entry.line)}</button>:
+              <button class="link" type="button" onclick={() => onshowline(entry.line)}>
+                {preparedText.line(entry.line)}
+              </button>:
             {/if}
             {editorText.problem(entry)}
           </p>
@@ -61,8 +63,8 @@
           </label>
           <QuestionDetails {text} />
           <MarkedAnswers question={entry} />
-          {#if new Set(options).size < options.length}<p class="caution small">{p.sameAnswers}</p>{/if}
-          {#if correct === null}<p class="small muted">{p.unscored}</p>{/if}
+          {#if new Set(options).size < options.length}<p class="caution small">{preparedText.sameAnswers}</p>{/if}
+          {#if correct === null}<p class="small muted">{preparedText.unscored}</p>{/if}
         </li>
       {/if}
     {/each}

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { hallText } from '#app/i18n/class/hall'
-  import { studentText as s } from '#app/i18n/class/student'
-  import { volunteerText as v } from '#app/i18n/class/volunteer'
+  import { studentText } from '#app/i18n/class/student'
+  import { volunteerText } from '#app/i18n/class/volunteer'
   import { headline } from '../boardText.ts'
   import type { StudentClient } from './studentClient.svelte.ts'
 
@@ -32,32 +32,32 @@
 
 <div role="status">
   {#if isCaught}
-    <h2>{v.caught}</h2>
-    <p>{v.caughtMore}</p>
+    <h2>{volunteerText.caught}</h2>
+    <p>{volunteerText.caughtMore}</p>
   {:else if !client.follows}
-    <h2>{s.stepped}</h2>
+    <h2>{studentText.stepped}</h2>
   {:else if isVolunteer}
-    <h2>{v.byzantine}</h2>
-    <p>{v.byzantineMore}</p>
+    <h2>{volunteerText.byzantine}</h2>
+    <p>{volunteerText.byzantineMore}</p>
   {:else if canVolunteer}
-    <h2>{v.volunteerPrompt}</h2>
+    <h2>{volunteerText.volunteerPrompt}</h2>
   {:else}
     <h2>{headline(board).heading}</h2>
-    <p>{board.committee ? hallText.cannotVolunteer : v.cannotVolunteer}</p>
+    <p>{board.committee ? hallText.cannotVolunteer : volunteerText.cannotVolunteer}</p>
   {/if}
 </div>
 {#if isCaught}{@render children()}{/if}
 <p class="flow">
   {#if isVolunteer && !isCaught}
     <button class="button" type="button" onclick={() => client.send({ kind: 'follow', follows: !client.follows })}>
-      {client.follows ? s.stepOut : s.stepIn}
+      {client.follows ? studentText.stepOut : studentText.stepIn}
     </button>
   {:else if !isVolunteer && canVolunteer}
     <button class="button primary" type="button" onclick={() => client.send({ kind: 'follow', follows: true })}>
-      {v.volunteer}
+      {volunteerText.volunteer}
     </button>
   {/if}
-  <span class="small muted">{c.left(remainingMs)}</span>
+  <span class="small muted">{classText.left(remainingMs)}</span>
 </p>
 
 <style>

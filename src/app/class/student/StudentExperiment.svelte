@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { ClassBoard, ClassStudent, Experiment } from '#shared/classroom/classroom'
   import { isHall } from '#shared/classroom/hall'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { hallText } from '#app/i18n/class/hall'
-  import { studentText as s } from '#app/i18n/class/student'
+  import { studentText } from '#app/i18n/class/student'
   import { headline, quorumHindrance, recoveryText, serverHalfOf } from '../boardText.ts'
   import type { StudentClient } from './studentClient.svelte.ts'
 
@@ -26,37 +26,39 @@
 
 <div role="status">
   {#if !client.follows}
-    <h2>{s.stepped}</h2>
+    <h2>{studentText.stepped}</h2>
   {:else if half !== null && running.halves}
-    <h2>{s.halves(c.halves[half]!, running.halves[half]!.voters, board.voters)}</h2>
+    <h2>{studentText.halves(classText.halves[half]!, running.halves[half]!.voters, board.voters)}</h2>
     <p>
-      {#if serverHalf !== null}{serverHalf === c.halves[half] ? s.serverHalf.own : s.serverHalf.other}{/if}
-      {quorumHindrance(board, half) ?? s.canMake(board.needed, running.halves[half]!.voters)}
+      {#if serverHalf !== null}
+        {serverHalf === classText.halves[half] ? studentText.serverHalf.own : studentText.serverHalf.other}
+      {/if}
+      {quorumHindrance(board, half) ?? studentText.canMake(board.needed, running.halves[half]!.voters)}
     </p>
   {:else if running.halves && isHall(board)}
     <h2>{headline(board).heading}</h2>
     <p>{serverHalf === null ? hallText.outsideSplit : hallText.followsHalf(serverHalf)}</p>
   {:else if me.part === 'out'}
-    <h2>{s.out}</h2>
-    <p>{s.outMore}</p>
+    <h2>{studentText.out}</h2>
+    <p>{studentText.outMore}</p>
   {:else if me.part === 'slow'}
-    <h2>{s.slow}</h2>
-    <p>{s.slowMore}</p>
+    <h2>{studentText.slow}</h2>
+    <p>{studentText.slowMore}</p>
   {:else if running.name === 'pause'}
-    <h2>{c.experiments.pause.now}</h2>
-    <p>{c.experiments.pause.nowMore}</p>
+    <h2>{classText.experiments.pause.now}</h2>
+    <p>{classText.experiments.pause.nowMore}</p>
   {:else}
-    <h2>{s.others(headline(board).heading)}</h2>
+    <h2>{studentText.others(headline(board).heading)}</h2>
     {#if running.hadCheckpoint}<p>{recoveryText(running)}</p>{/if}
   {/if}
 </div>
 <p class="flow">
   {#if !isBystander && running.name !== 'lie'}
     <button class="button" type="button" onclick={() => client.send({ kind: 'follow', follows: !client.follows })}>
-      {client.follows ? s.stepOut : s.stepIn}
+      {client.follows ? studentText.stepOut : studentText.stepIn}
     </button>
   {/if}
-  <span class="small muted">{c.left(remainingMs)}</span>
+  <span class="small muted">{classText.left(remainingMs)}</span>
 </p>
 
 <style>

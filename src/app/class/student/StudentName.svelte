@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
-  import { studentText as s } from '#app/i18n/class/student'
+  import { studentText } from '#app/i18n/class/student'
   import { useApp } from '#app/session/appContext'
   import { keepClassNameWith, rememberClassName } from '../joining/className.ts'
   import { rememberNamedRoom } from '../../session/namedRoom.svelte.ts'
@@ -29,7 +29,7 @@
   }
 </script>
 
-<NameForm bind:name action={s.keep} onsubmit={saveName} />
+<NameForm bind:name action={studentText.keep} onsubmit={saveName} />
 {#if student.isRenaming}
-  <p class="small muted">{s.renames(me.name)} <SomeoneElseButton {me} /></p>
+  <p class="small muted">{studentText.renames(me.name)} <SomeoneElseButton {me} /></p>
 {/if}

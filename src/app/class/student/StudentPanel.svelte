@@ -6,9 +6,9 @@
   import { headcountOf } from '#shared/classroom/hall'
   import { needsVolunteer } from '#shared/classroom/readiness'
   import { useApp } from '#app/session/appContext'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { hallText } from '#app/i18n/class/hall'
-  import { studentText as s } from '#app/i18n/class/student'
+  import { studentText } from '#app/i18n/class/student'
   import { volunteerText } from '#app/i18n/class/volunteer'
   import { pauseText } from '#app/i18n/class/pausedRoom'
   import { avatarAt } from '#app/session/avatars/avatars'
@@ -132,7 +132,7 @@
 
 {#snippet rejoin()}
   {#if isPenalised && me}
-    {#if isOverApp || leftApp}<p>{s.rejoinToPlay}</p>{/if}
+    {#if isOverApp || leftApp}<p>{studentText.rejoinToPlay}</p>{/if}
     <RejoinButton {client} />
   {/if}
 {/snippet}
@@ -144,7 +144,7 @@
       href={appHref(leftApp.id)}
       onclick={() => student.dismissInterruption()}
     >
-      {s.openApp(leftApp.title)}
+      {studentText.openApp(leftApp.title)}
     </a>
   {/if}
 {/snippet}
@@ -155,13 +155,13 @@
     {#if isQuestionOpen && pause}
       <span class="where small near">{pauseText.stillAnswer}</span>
     {:else if board.rewoundTo !== null && !vote?.isTurnNear}
-      <span class="where small near">{s.replay}</span>
+      <span class="where small near">{studentText.replay}</span>
     {:else if isVoteBelow && vote?.isTurnNear && vote.advice}
       <span class="where small near">
         {hallText.turnIsNear}
       </span>
     {:else}
-      <span class="where small muted">{s.in(headcountOf(board).here)}</span>
+      <span class="where small muted">{studentText.in(headcountOf(board).here)}</span>
     {/if}
     <span class="me">
       <Avatar known={avatarAt(me.face ?? me.place)} size="30px" eyes="open" />
@@ -169,14 +169,14 @@
     </span>
   </header>
   {#if awaitsServer}
-    <p role="status"><strong>{s.awaitsServer}</strong></p>
+    <p role="status"><strong>{studentText.awaitsServer}</strong></p>
   {/if}
   {#if mayHaveMoved}
     <NewAddressForm name={me.name} />
   {:else if client.lostSince !== null}
     <p class="caution" role="status">{connectionLostText(board)}</p>
   {:else if awaitsRestart}
-    <p class="caution" role="status">{s.back.awaitsRestart}</p>
+    <p class="caution" role="status">{studentText.back.awaitsRestart}</p>
   {:else if !isQuestionOpen}
     {@render pauseNotice()}
   {/if}
@@ -216,22 +216,22 @@
     {@render backToApp()}
   {:else if isIdle}
     <p class="small muted">
-      {#if admission.wasRecognised}<strong>{s.known.welcome(me.name)}</strong>{/if}
+      {#if admission.wasRecognised}<strong>{studentText.known.welcome(me.name)}</strong>{/if}
       {rulesText(board)}
-      {s.teacherCan}
-      {s.publicName(session.node.status?.name ?? '')}
+      {studentText.teacherCan}
+      {studentText.publicName(session.node.status?.name ?? '')}
       <span class="links">
-        <button class="link" type="button" onclick={() => (student.isRenaming = true)}>{s.changeName}</button>
+        <button class="link" type="button" onclick={() => (student.isRenaming = true)}>{studentText.changeName}</button>
         <EarlierResultsButton />
         {#if admission.wasRecognised}<SomeoneElseButton {me} />{/if}
       </span>
     </p>
   {/if}
-  {#if client.hasUnstoredInput}<p class="caution" role="status">{s.notStored}</p>{/if}
+  {#if client.hasUnstoredInput}<p class="caution" role="status">{studentText.notStored}</p>{/if}
   {#if board.isOver}
     <p class="small links"><EarlierResultsButton /> <SomeoneElseButton {me} /></p>
   {:else if admission.wasRecognised && !isIdle && !needsName}
-    <p class="small muted">{s.known.welcome(me.name)} <SomeoneElseButton {me} /></p>
+    <p class="small muted">{studentText.known.welcome(me.name)} <SomeoneElseButton {me} /></p>
   {/if}
   {#if isQuestionOpen && !awaitsRestart}{@render pauseNotice()}{/if}
   {#if !needsName}<ReturnNotice {client} />{/if}
@@ -241,12 +241,12 @@
 
 <!-- A live region speaks only of changes, so it must exist before the question does. -->
 <p class="visually-hidden" aria-live="assertive" aria-atomic="true">
-  {#if question && isQuestionOpen}{s.newQuestion(withoutFences(question.text), question.options.length)}{/if}
+  {#if question && isQuestionOpen}{studentText.newQuestion(withoutFences(question.text), question.options.length)}{/if}
 </p>
 {#if board && me}
   <section
     class={['class', !isOverApp && ['card', isSlim && !isLine && 'slim', isLine && 'line', isFolded && 'folded']]}
-    aria-label={c.title}
+    aria-label={classText.title}
     bind:offsetHeight={height}
     {@attach takeReservedSpace}
     {@attach hasMatch && !isFolded ? undefined : holdHeight(() => phase)}
@@ -259,18 +259,18 @@
 {:else if board && client.isHost}
   {#await whenLoaded(import('../HostPanel.svelte')) then { default: HostPanel }}<HostPanel {board} />{/await}
 {:else if board}
-  <p class="card">{s.removed}</p>
+  <p class="card">{studentText.removed}</p>
 {:else if client.refusal}
   <RefusedStudent {student} refusal={client.refusal} />
 {:else if client.lessonOutside}
   <OutsideClass {client} board={client.lessonOutside} />
 {:else if client.hasAsked && (admission.student || offeredCode() !== '')}
   <p class="card small">
-    {s.waiting.heading}
+    {studentText.waiting.heading}
     {#if admission.student}
-      {s.waiting.known(admission.student.name)} <EarlierResultsButton />
+      {studentText.waiting.known(admission.student.name)} <EarlierResultsButton />
     {:else}
-      {s.waiting.more}
+      {studentText.waiting.more}
     {/if}
   </p>
 {/if}

@@ -2,7 +2,7 @@
   import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
   import { partsOf } from '#shared/classroom/questionParts'
   import FailedPart from '#app/ui/FailedPart.svelte'
-  import { answerText as a } from '#app/i18n/class/answers'
+  import { answerText } from '#app/i18n/class/answers'
   import { answeredText, headline } from '../boardText.ts'
   import { answerFeedback } from './predictionFeedback.ts'
   import { letterOf } from '../questions/letterOf.ts'
@@ -27,8 +27,8 @@
     return toThisQuestion?.option ?? null
   })
   const progress = $derived.by(() => {
-    if (!client.isAnswerOnItsWay) return `✓ ${a.yours}`
-    return client.hasUnstoredInput ? a.notSaved : a.sending
+    if (!client.isAnswerOnItsWay) return `✓ ${answerText.yours}`
+    return client.hasUnstoredInput ? answerText.notSaved : answerText.sending
   })
   const feedback = $derived(
     question?.about === null && question.counts !== null ? answerFeedback(question, chosen) : null
@@ -54,7 +54,7 @@
       </li>
     {/each}
   </ul>
-  <p class="small muted">{answeredText(board)}. {a.answersOpen(question.about !== null)}</p>
+  <p class="small muted">{answeredText(board)}. {answerText.answersOpen(question.about !== null)}</p>
 {:else}
   <h2 class={{ isLong: isLong && !board.outcome }}><bdi>{headline(board).heading}</bdi></h2>
   {#if feedback}
@@ -69,7 +69,7 @@
     {/await}
   {/if}
   <div class="result"><ExperimentResult {board} outcome={board.outcome} {question} /></div>
-  {#if dropped > 0}<p>{a.yourBlock(dropped)}</p>{/if}
+  {#if dropped > 0}<p>{answerText.yourBlock(dropped)}</p>{/if}
 {/if}
 
 <style>

@@ -2,7 +2,7 @@
   import { useApp } from '#app/session/appContext'
   import { hallText } from '#app/i18n/class/hall'
   import { roleText } from '#app/i18n/node/nodeRole'
-  import { studentText as s } from '#app/i18n/class/student'
+  import { studentText } from '#app/i18n/class/student'
   import type { LostTurn } from './lostTurn.ts'
   import type { OwnVote } from './ownVote.ts'
 
@@ -24,21 +24,23 @@
 
 <div class="vote" data-vote={vote.state}>
   <p>
-    <strong role="status">{vote.heading ?? s.vote[vote.state]}</strong>
+    <strong role="status">{vote.heading ?? studentText.vote[vote.state]}</strong>
     {#if lost !== null && vote.state === 'waits'}<span class="below" role="status">{hallText.lostTurn[lost]}</span>{/if}
     {#if vote.advice && !vote.isTurnNear}<span class="below">{vote.advice}</span>{/if}
     {#if !isBrief}
       <span class="small muted below">
         {vote.why}
         {#if !isWatching && !isExcluded}
-          <button class="link" type="button" onclick={() => session.tab.changeRole('light')}>{s.watch}</button>
+          <button class="link" type="button" onclick={() => session.tab.changeRole('light')}>
+            {studentText.watch}
+          </button>
         {/if}
       </span>
     {/if}
     {#if vote.isTurnNear && vote.advice}
       <span class="near below" role="status">{vote.advice}</span>
     {:else if mayLock && (vote.state === 'votes' || vote.state === 'soon')}
-      <span class="small below">{s.keepScreenOn}</span>
+      <span class="small below">{studentText.keepScreenOn}</span>
     {/if}
   </p>
   {#if isWatching && !isBrief}

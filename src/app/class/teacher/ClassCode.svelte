@@ -1,7 +1,7 @@
 <script lang="ts">
   import { formatCode, invitationUrl } from '#shared/classroom/classCode'
   import type { ClassInvitation } from '#shared/classroom/group'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { teacherText } from '#app/i18n/class/teacherScreen'
   import { copyText } from '#app/ui/clipboard'
   import { urlOfAddress } from '../address/classAddress.ts'
@@ -30,7 +30,9 @@
 </script>
 
 <div class="flow">
-  <p class="muted">{c.codeLabel} <strong class="class-code" translate="no">{formatCode(invitation.code)}</strong></p>
+  <p class="muted">
+    {classText.codeLabel} <strong class="class-code" translate="no">{formatCode(invitation.code)}</strong>
+  </p>
   <div class="links">
     <button class="link" type="button" onclick={copy}>{text.copy}</button>
     <button class="link" type="button" aria-expanded={isConfirming} onclick={() => (isConfirming = true)}>

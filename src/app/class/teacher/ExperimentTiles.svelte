@@ -2,7 +2,7 @@
   import type { ClassBoard, ExperimentName } from '#shared/classroom/classroom'
   import type { Hex } from '#shared/hex'
   import { readinessOf } from '#shared/classroom/readiness'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import type { SendCommand } from '../classClient.svelte.ts'
   import PartitionEditor from './PartitionEditor.svelte'
   import ReadinessNotice from './ReadinessNotice.svelte'
@@ -31,16 +31,16 @@
     onask,
     onbegin
   }: Props = $props()
-  const offered = $derived<readonly ExperimentName[]>(hasBacking ? [...c.order, 'campaign'] : c.order)
+  const offered = $derived<readonly ExperimentName[]>(hasBacking ? [...classText.order, 'campaign'] : classText.order)
   const running = $derived(board.experiment)
   const isBusy = $derived(running !== null)
 </script>
 
-<section class="stack wide" aria-label={c.experimentsTitle}>
-  <h2>{c.experimentsTitle}</h2>
+<section class="stack wide" aria-label={classText.experimentsTitle}>
+  <h2>{classText.experimentsTitle}</h2>
   <ul class="tiles">
     {#each offered as name (name)}
-      {const { name: title, about: what, options } = $derived(c.experiments[name])}
+      {const { name: title, about: what, options } = $derived(classText.experiments[name])}
       <li
         class={[
           'card',
@@ -68,7 +68,7 @@
           <div class="actions">
             {#if hasPrediction && !isAsked}
               <button class={['button', { primary: step === 0 }]} type="button" onclick={() => onask(name)}>
-                {c.askIt}
+                {classText.askIt}
               </button>
             {/if}
             <button
@@ -76,7 +76,7 @@
               type="button"
               onclick={() => onbegin(name)}
             >
-              {c.doIt}
+              {classText.doIt}
             </button>
           </div>
         {/if}

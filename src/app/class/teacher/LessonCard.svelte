@@ -4,8 +4,8 @@
   import type { ClassBoard, ExperimentName, OwnQuestion, PreparedList } from '#shared/classroom/classroom'
   import { partsOf } from '#shared/classroom/questionParts'
   import { needsVolunteer } from '#shared/classroom/readiness'
-  import { classText as c } from '#app/i18n/class/classroom'
-  import { questionText as q } from '#app/i18n/class/questions'
+  import { classText } from '#app/i18n/class/classroom'
+  import { questionText } from '#app/i18n/class/questions'
   import { simulatedText } from '#app/i18n/class/simulatedStudents'
   import { holdHeight } from '#app/ui/holdHeight'
   import QuestionDetails from '../questions/QuestionDetails.svelte'
@@ -55,13 +55,16 @@
   )
   /** The button for the next step. It has nothing to run while the server checks a result. */
   const nextStep = $derived.by(() => {
-    const endLabel = running?.name === 'campaign' ? c.endCampaign : c.backToNormal
+    const endLabel = running?.name === 'campaign' ? classText.endCampaign : classText.backToNormal
     if (running !== null) return { label: endLabel, run: () => sendCommand({ kind: 'normal' }) }
-    if (board.outcome?.verdict?.state === 'checking') return { label: c.checking, run: null }
-    if (step === 1 && about !== null) return { label: c.doIt, run: () => onbegin(about) }
+    if (board.outcome?.verdict?.state === 'checking') return { label: classText.checking, run: null }
+    if (step === 1 && about !== null) return { label: classText.doIt, run: () => onbegin(about) }
     if (board.question?.counts === null)
-      return { label: ownQuestion ? q.reveal : c.compare, run: () => sendCommand({ kind: 'reveal' }) }
-    return step === 0 ? null : { label: c.doneWith, run: () => sendCommand({ kind: 'clear' }) }
+      return {
+        label: ownQuestion ? questionText.reveal : classText.compare,
+        run: () => sendCommand({ kind: 'reveal' })
+      }
+    return step === 0 ? null : { label: classText.doneWith, run: () => sendCommand({ kind: 'clear' }) }
   })
   const nextPosition = $derived(prepared.findIndex(({ isAsked }) => !isAsked))
   const isIdle = $derived(step === 0 && !board.isOver)
@@ -79,12 +82,12 @@
   class="card lesson stack wide"
   bind:this={card}
   tabindex="-1"
-  aria-label={c.lesson}
+  aria-label={classText.lesson}
   {@attach holdHeight(() => phase)}
 >
   {#if !ownQuestion}
     <ol class="steps">
-      {#each c.steps as name, i (name)}
+      {#each classText.steps as name, i (name)}
         <li class={{ now: step === i + 1 }} aria-current={step === i + 1 ? 'step' : undefined}>
           <span class="mark">{i + 1}</span>
           {name}
@@ -97,14 +100,14 @@
       {#if running}
         <h2>{headline(board).heading}</h2>
         {#if running.halves}
-          <p>{c.halvesVotes(running.halves, board.voters, board.needed)}</p>
+          <p>{classText.halvesVotes(running.halves, board.voters, board.needed)}</p>
         {/if}
         <p class="muted">
-          {c.left(Math.max(0, running.until - now))}.
+          {classText.left(Math.max(0, running.until - now))}.
           {#if running.obstacle}
-            {c.readiness.running}
+            {classText.readiness.running}
           {:else if running.name !== 'pause'}
-            {running.hasResult ? c.hasResult : c.noResultYet}
+            {running.hasResult ? classText.hasResult : classText.noResultYet}
           {/if}
         </p>
       {:else if board.outcome}
@@ -116,21 +119,21 @@
         <p class="muted">
           {answeredText(board)}.
           {#if board.question.counts === null && unanswered.length > 0 && unanswered.length < 5}
-            {c.stillThinking(unanswered)}
+            {classText.stillThinking(unanswered)}
           {/if}
         </p>
       {:else if board.isOver}
-        <h2>{c.over}</h2>
-        <p class="muted">{c.endMore}</p>
+        <h2>{classText.over}</h2>
+        <p class="muted">{classText.endMore}</p>
       {:else}
-        <h2>{c.pick}</h2>
-        <p class="muted">{c.pickMore}</p>
+        <h2>{classText.pick}</h2>
+        <p class="muted">{classText.pickMore}</p>
       {/if}
     </div>
     {#if board.question && !running}
       {const { id } = $derived(board.question)}
-      <button class="button" type="button" aria-label={q.withdraw.current} onclick={() => onwithdraw(id)}>
-        {q.withdraw.button}
+      <button class="button" type="button" aria-label={questionText.withdraw.current} onclick={() => onwithdraw(id)}>
+        {questionText.withdraw.button}
       </button>
     {/if}
     {#if nextStep !== null}
@@ -160,13 +163,13 @@
   {#if nextQuestion}
     <div class="do next flow apart">
       <div>
-        <p class="small muted">{q.prepared.next}</p>
+        <p class="small muted">{questionText.prepared.next}</p>
         <p>
           <strong><bdi>{partsOf(nextQuestion.text).heading}</bdi></strong>
         </p>
       </div>
       <button class={['button', 'big', { primary: isQuestionNext }]} type="button" onclick={() => onask(nextQuestion)}>
-        {q.prepared.askNumber(nextPosition + 1)}
+        {questionText.prepared.askNumber(nextPosition + 1)}
       </button>
     </div>
   {/if}

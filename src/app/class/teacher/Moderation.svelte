@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ClassBoard } from '#shared/classroom/classroom'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import type { SendCommand } from '../classClient.svelte.ts'
   import SettingCheckbox from './SettingCheckbox.svelte'
 
@@ -9,16 +9,16 @@
 </script>
 
 <section class="card stack wide">
-  <h2>{c.orderTitle}</h2>
+  <h2>{classText.orderTitle}</h2>
   <SettingCheckbox
-    label={c.lockStudio}
+    label={classText.lockStudio}
     isOn={board.studioLocked}
     onchange={studioLocked => sendCommand({ kind: 'order', studioLocked })}
   />
   <SettingCheckbox
-    label={c.hideNames}
+    label={classText.hideNames}
     isOn={board.namesHidden}
     onchange={namesHidden => sendCommand({ kind: 'order', namesHidden })}
   />
-  <p class="small muted">{c.can}</p>
+  <p class="small muted">{classText.can}</p>
 </section>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ClassBoard } from '#shared/classroom/classroom'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { teacherText } from '#app/i18n/class/teacherScreen'
   import type { SendCommand } from '../classClient.svelte.ts'
   import { BLOCK_INTERVALS_MS } from './blockIntervals.ts'
@@ -24,7 +24,7 @@
   {:else}
     <p class="flow">
       <button class="button primary" type="button" onclick={() => slowDown(slower)}>{text.slowDown(slower)}</button>
-      {#if isRequested}{c.changing}{/if}
+      {#if isRequested}{classText.changing}{/if}
     </p>
   {/if}
 </div>

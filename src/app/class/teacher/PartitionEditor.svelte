@@ -5,7 +5,7 @@
   import { isHall } from '#shared/classroom/hall'
   import { SIDES, weighHalves } from '#shared/classroom/halves'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { avatarAt } from '#app/session/avatars/avatars'
   import { eyesOf } from '../boardText.ts'
   import { loadArrangedHalves, storeArrangedHalves } from './arrangedHalves.ts'
@@ -111,8 +111,10 @@
 
 <div class={['sides', { rotating: board.committee !== undefined }]} bind:this={area}>
   {#each sides as students, i (i)}
-    <section class={{ over: drag?.over === i }} aria-label={c.halves[i]}>
-      <h3>{c.halves[i]} <span class="small muted">{c.ofVotes(votes[SIDES[i]!], board.voters)}</span></h3>
+    <section class={{ over: drag?.over === i }} aria-label={classText.halves[i]}>
+      <h3>
+        {classText.halves[i]} <span class="small muted">{classText.ofVotes(votes[SIDES[i]!], board.voters)}</span>
+      </h3>
       <ul>
         {#each students as student (student.publicKey)}
           {const moved = $derived(drag?.key === student.publicKey && drag.over >= 0)}
@@ -122,7 +124,7 @@
               class={['button', moved && 'moved', hasNoVote && 'no-vote']}
               type="button"
               data-key={student.publicKey}
-              aria-label={c.move(student.name, c.halves[1 - i]!)}
+              aria-label={classText.move(student.name, classText.halves[1 - i]!)}
               aria-describedby={hasNoVote ? `${id}-${student.publicKey}` : undefined}
               style:translate={moved ? `${drag!.by[0]}px ${drag!.by[1]}px` : undefined}
               onpointerdown={event => startDrag(event, student.publicKey)}
@@ -134,7 +136,9 @@
               <Avatar known={avatarAt(student.face ?? student.place)} size="28px" eyes={eyesOf(student)} />
               <span class="label">
                 <span class="name" translate="no" dir="auto">{student.name}</span>
-                {#if hasNoVote}<span class="small muted" id="{id}-{student.publicKey}">{c.states.noVote}</span>{/if}
+                {#if hasNoVote}
+                  <span class="small muted" id="{id}-{student.publicKey}">{classText.states.noVote}</span>
+                {/if}
               </span>
             </button>
           </li>
@@ -142,7 +146,7 @@
         {#if serverSide === SIDES[i]}
           <li class="server">
             <Avatar known={avatarAt(board.server.face ?? board.server.place)} size="28px" />
-            {c.serverInSplit.name}
+            {classText.serverInSplit.name}
           </li>
         {/if}
       </ul>
@@ -151,10 +155,10 @@
 </div>
 <p class="flow">
   <span class="small muted">
-    {hasEmptyHalf ? c.randomHalves : c.sidesHow(board.needed)}
-    {#if serverSide !== null}{c.serverInSplit.planned}{/if}
+    {hasEmptyHalf ? classText.randomHalves : classText.sidesHow(board.needed)}
+    {#if serverSide !== null}{classText.serverInSplit.planned}{/if}
   </span>
-  <button class="button plain" type="button" onclick={shuffle}>{c.deal}</button>
+  <button class="button plain" type="button" onclick={shuffle}>{classText.deal}</button>
 </p>
 
 <style>

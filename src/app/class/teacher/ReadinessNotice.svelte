@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ClassBoard } from '#shared/classroom/classroom'
   import type { Unready } from '#shared/classroom/readiness'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { simulatedText } from '#app/i18n/class/simulatedStudents'
   import { lockedCount } from '../classStatus.ts'
   import { simulatedProgress } from './simulatedProgress.ts'
@@ -28,9 +28,9 @@
 
 <div class="caution stack" role="status">
   <p>
-    {isGeneral && obstacle === 'too-few-voters' ? c.readiness.general : c.readiness.obstacles[obstacle]}
-    {#if locked > 0}<strong>{c.readiness.unlock(locked)}</strong>{/if}
-    {#if lacksStudents}<strong>{c.readiness.missing(missingVoters - locked)}</strong>{/if}
+    {isGeneral && obstacle === 'too-few-voters' ? classText.readiness.general : classText.readiness.obstacles[obstacle]}
+    {#if locked > 0}<strong>{classText.readiness.unlock(locked)}</strong>{/if}
+    {#if lacksStudents}<strong>{classText.readiness.missing(missingVoters - locked)}</strong>{/if}
   </p>
   {#if lacksStudents || obstacle === 'voters-joining'}
     {#if board.simulated === undefined || needed <= 0}

@@ -2,7 +2,7 @@
   import type { PastClassSummary } from '#shared/classroom/classroom'
   import { toCsv } from '#shared/text/csv'
   import type { CsvCell } from '#shared/text/csv'
-  import { questionText as q } from '#app/i18n/class/questions'
+  import { questionText } from '#app/i18n/class/questions'
   import { saveFile } from '#app/ui/saveFile'
   import type { ClassClient, SendCommand } from '../classClient.svelte.ts'
   import { dayOf, fileStampOf } from './localDates.ts'
@@ -25,15 +25,15 @@
 
   async function downloadLesson(past?: PastClassSummary) {
     const results = await client.fetchResults(past?.id)
-    if (results === null) problem = q.download.failed
-    else if (results.questions.length === 0 && !results.rounds) problem = q.download.empty
+    if (results === null) problem = questionText.download.failed
+    else if (results.questions.length === 0 && !results.rounds) problem = questionText.download.empty
     else save(`results-${fileStampOf(past?.startedAt ?? Date.now())}`, resultsTable(results))
   }
 
   async function downloadTerm(past?: PastClassSummary) {
     const term = await client.fetchTerm(past?.id)
-    if (term === null) problem = q.download.failed
-    else if (term.lessons.length === 0) problem = q.download.empty
+    if (term === null) problem = questionText.download.failed
+    else if (term.lessons.length === 0) problem = questionText.download.empty
     else save(`term-${dayOf(term.lessons[0]!.startedAt)}-to-${dayOf(term.lessons.at(-1)!.startedAt)}`, termTable(term))
   }
 
@@ -42,17 +42,17 @@
   }
 </script>
 
-<section class="card stack wide" aria-label={q.download.title}>
-  <h2>{q.download.title}</h2>
-  <p class="small muted">{q.download.more}</p>
+<section class="card stack wide" aria-label={questionText.download.title}>
+  <h2>{questionText.download.title}</h2>
+  <p class="small muted">{questionText.download.more}</p>
   <p class="flow">
-    <button class="button" type="button" onclick={() => downloadLesson()}>{q.download.button}</button>
-    <button class="button" type="button" onclick={() => downloadTerm()}>{q.term.button}</button>
+    <button class="button" type="button" onclick={() => downloadLesson()}>{questionText.download.button}</button>
+    <button class="button" type="button" onclick={() => downloadTerm()}>{questionText.term.button}</button>
     <span role="status">{problem}</span>
   </p>
-  <h3 tabindex="-1" bind:this={heading}>{q.past.title}</h3>
+  <h3 tabindex="-1" bind:this={heading}>{questionText.past.title}</h3>
   {#if groups.length === 0}
-    <p class="small muted">{q.past.none}</p>
+    <p class="small muted">{questionText.past.none}</p>
   {:else}
     <div class="groups stack">
       {#each groups as group (group.room)}

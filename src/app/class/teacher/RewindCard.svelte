@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ClassBoard } from '#shared/classroom/classroom'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import type { SendCommand } from '../classClient.svelte.ts'
   import { ClassHistory } from '../classHistory.svelte.ts'
   import RewindSlider from '../projector/RewindSlider.svelte'
@@ -30,6 +30,6 @@
 </script>
 
 <section class="card stack wide">
-  <h2>{c.rewind} <span class="small muted">{c.rewindMore}</span></h2>
+  <h2>{classText.rewind} <span class="small muted">{classText.rewindMore}</span></h2>
   <RewindSlider {classHistory} at={position.shown} {now} named={board} onseek={position.choose} />
 </section>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ClassBoard } from '#shared/classroom/classroom'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { FAMILIES } from '#app/i18n/room/families'
   import { describeRules } from '#app/ui/familyText'
   import { BLOCK_INTERVALS_MS } from './blockIntervals.ts'
@@ -35,7 +35,7 @@
 
 <form class="stack" onsubmit={changeRules}>
   <label>
-    {c.family}
+    {classText.family}
     <select bind:value={() => rules.shown.family, family => (rules.shown = { ...rules.shown, family })}>
       {#each families as name (name)}
         <option value={name}>
@@ -45,7 +45,7 @@
     </select>
   </label>
   <label>
-    {c.pace}
+    {classText.pace}
     <select
       bind:value={
         () => rules.shown.blockIntervalMs, blockIntervalMs => (rules.shown = { ...rules.shown, blockIntervalMs })
@@ -55,8 +55,8 @@
     </select>
   </label>
   <p class="flow">
-    <button class="button primary" type="submit">{c.change}</button>
-    <span role="status">{accepted === null ? '' : isInForce ? c.changed : c.changing}</span>
+    <button class="button primary" type="submit">{classText.change}</button>
+    <span role="status">{accepted === null ? '' : isInForce ? classText.changed : classText.changing}</span>
   </p>
 </form>
 

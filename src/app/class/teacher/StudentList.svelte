@@ -2,7 +2,7 @@
   import { tick, untrack } from 'svelte'
   import type { ClassBoard } from '#shared/classroom/classroom'
   import type { Hex } from '#shared/hex'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { hallText } from '#app/i18n/class/hall'
   import SegmentedControl from '#app/ui/SegmentedControl.svelte'
   import { returnFocus } from '#app/ui/returnFocus'
@@ -97,8 +97,8 @@
   <AdmissionControls {board} {sendCommand} />
 {/snippet}
 
-<section class={['stack', { hall: isSearchable }]} aria-label={c.students}>
-  <h2 tabindex="-1" bind:this={heading}>{c.students}</h2>
+<section class={['stack', { hall: isSearchable }]} aria-label={classText.students}>
+  <h2 tabindex="-1" bind:this={heading}>{classText.students}</h2>
   {#if isSearchable}
     <input
       type="search"
@@ -125,8 +125,8 @@
   {:else}
     {@render admission()}
   {/if}
-  {#if isSelecting}<p class="small muted">{selectsSeats ? hallText.choose : c.choose}</p>{/if}
-  {#if all.length === 0}<p class="muted">{c.noStudents}</p>{/if}
+  {#if isSelecting}<p class="small muted">{selectsSeats ? hallText.choose : classText.choose}</p>{/if}
+  {#if all.length === 0}<p class="muted">{classText.noStudents}</p>{/if}
   <!-- The keys only move the focus between the rows' own buttons. -->
   <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
   <ul

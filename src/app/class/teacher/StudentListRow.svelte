@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ClassBoard } from '#shared/classroom/classroom'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { rosterText } from '#app/i18n/class/roster'
   import { blockedStudentsText } from '#app/i18n/class/serverLink'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
@@ -50,14 +50,20 @@
   {:else if isRemoved}
     <span class="name muted">
       <span translate="no" dir="auto">{name}</span>
-      <span class="small">{c.removed}</span>
+      <span class="small">{classText.removed}</span>
     </span>
-    <button class="button bring-back" type="button" onclick={onbringback}>{c.bringBack}</button>
+    <button class="button bring-back" type="button" onclick={onbringback}>{classText.bringBack}</button>
   {:else}
     <span class="name muted"><span translate="no" dir="auto">{name}</span></span>
     <span class="small muted">{rosterText.absent}</span>
   {/if}
-  <button class="button plain icon" type="button" aria-expanded={isOpen} aria-label={c.more(name)} onclick={ontoggle}>
+  <button
+    class="button plain icon"
+    type="button"
+    aria-expanded={isOpen}
+    aria-label={classText.more(name)}
+    onclick={ontoggle}
+  >
     {isOpen ? '✕' : '⋯'}
   </button>
 </div>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { rosterText } from '#app/i18n/class/roster'
   import { nameProblem } from '#app/ui/nameFeedback'
   import NameInput from '#app/ui/NameInput.svelte'
@@ -35,14 +35,14 @@
 <div class="menu stack wide">
   {#if !row.isRemoved}
     <form onsubmit={rename} novalidate>
-      <NameInput aria-label={c.newName(row.name)} required bind:value={name} bind:rejection>
-        <button class="button" type="submit">{c.rename}</button>
+      <NameInput aria-label={classText.newName(row.name)} required bind:value={name} bind:rejection>
+        <button class="button" type="submit">{classText.rename}</button>
       </NameInput>
     </form>
     {#if !isSimulated}<PlaceControls {row} {all} {sendCommand} />{/if}
   {/if}
   <div class="actions">
-    {#if !row.isRemoved}<button class="button" type="button" onclick={onremove}>{c.remove}</button>{/if}
+    {#if !row.isRemoved}<button class="button" type="button" onclick={onremove}>{classText.remove}</button>{/if}
     {#if !isSimulated}
       <button class="button danger" type="button" aria-expanded={isErasing} onclick={() => (isErasing = true)}>
         {rosterText.erase.open}

@@ -3,7 +3,7 @@
   import type { ClassBoard, ClassScore } from '#shared/classroom/classroom'
   import type { MemeView } from '#shared/social/memes'
   import { useApp } from '#app/session/appContext'
-  import { answerText as s } from '#app/i18n/class/answers'
+  import { answerText } from '#app/i18n/class/answers'
   import MemeImage from '../../room/memes/MemeImage.svelte'
   import { totalsOfStudent, type AgentTotals } from './studentTotals.ts'
 
@@ -64,12 +64,12 @@
 </script>
 
 <div class="certificate">
-  <h2>{s.certificate}</h2>
+  <h2>{answerText.certificate}</h2>
   <ul class="did">
-    {#if totals && (session.full || totals.blocksFinal > 0)}<li>{s.made(totals.blocksFinal)}</li>{/if}
-    {#if scored > 0}<li>{s.guessed(score.right, scored)}</li>{/if}
-    {#if memes.length > 0}<li>{s.memes(memes.length)}</li>{/if}
-    {#if totals}<li>{s.since(totals.registeredAt)}</li>{/if}
+    {#if totals && (session.full || totals.blocksFinal > 0)}<li>{answerText.made(totals.blocksFinal)}</li>{/if}
+    {#if scored > 0}<li>{answerText.guessed(score.right, scored)}</li>{/if}
+    {#if memes.length > 0}<li>{answerText.memes(memes.length)}</li>{/if}
+    {#if totals}<li>{answerText.since(totals.registeredAt)}</li>{/if}
   </ul>
   {#if memes.length > 0}
     <ul class="memes">
@@ -88,12 +88,12 @@
     {new Date(board.at).toLocaleDateString('en-GB', { dateStyle: 'long' })}
   </p>
   <p class="actions">
-    <button class="button" type="button" onclick={() => print()}>{s.print}</button><a
+    <button class="button" type="button" onclick={() => print()}>{answerText.print}</button><a
       class="button"
       href="#/class/past"
       target="_blank"
     >
-      {s.watching}
+      {answerText.watching}
     </a>
   </p>
 </div>

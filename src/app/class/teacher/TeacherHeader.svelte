@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { teacherText as text } from '#app/i18n/class/teacherScreen'
   import AddressPicker from '../address/AddressPicker.svelte'
   import { rulesText } from '../boardText.ts'
@@ -42,12 +42,12 @@
 <header class="stack">
   <div class="top flow apart">
     <div>
-      <a class="back" href="#/">‹ {c.mainPage}</a>
-      <h1 tabindex="-1">{c.title}</h1>
+      <a class="back" href="#/">‹ {classText.mainPage}</a>
+      <h1 tabindex="-1">{classText.title}</h1>
     </div>
     <div class="actions">
       <a class="button" href="#/class{client.projectorKey && `/projector=${client.projectorKey}`}" target="_blank">
-        {c.projector}
+        {classText.projector}
       </a>
       {#if client.advertised}
         <button
@@ -72,7 +72,7 @@
         </button>
       {/if}
       <button class="button" type="button" onclick={() => (isAnswering ? (confirming = 'end') : toggleEnd())}>
-        {board.isOver ? c.goOn : c.endClass}
+        {board.isOver ? classText.goOn : classText.endClass}
       </button>
       <button class="button new-group" type="button" disabled={isOpening} onclick={offerNewGroup}>
         {isOpening ? text.newGroup.opening : text.newGroup.open}
@@ -83,7 +83,7 @@
     <TeacherPhoneCode advertised={client.advertised} secret={client.secret!} onclose={() => (offersPhone = false)} />
   {/if}
   {#if confirming === 'end'}
-    <Confirmation name={c.endClass} labels={text.end} onyes={toggleEnd} onno={() => (confirming = null)}>
+    <Confirmation name={classText.endClass} labels={text.end} onyes={toggleEnd} onno={() => (confirming = null)}>
       <p>{text.end.sure}</p>
     </Confirmation>
   {:else if confirming === 'group'}
@@ -99,7 +99,7 @@
   {/if}
   <div>
     {#if board.address === ''}
-      <p class="small muted">{c.tabsOnly} <a href="#/" target="_blank">{c.openTab}</a></p>
+      <p class="small muted">{classText.tabsOnly} <a href="#/" target="_blank">{classText.openTab}</a></p>
     {/if}
     {#if client.advertised}
       <AddressPicker {client} advertised={client.advertised} />

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ClassBoard } from '#shared/classroom/classroom'
   import type { MemeView } from '#shared/social/memes'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import type { SendCommand } from '../classClient.svelte.ts'
 
   /**
@@ -32,19 +32,19 @@
 </script>
 
 <details class="card" bind:open={isOpen}>
-  <summary><strong>{c.memes}</strong></summary>
-  {#if memes.length === 0}<p class="muted">{c.noMemes}</p>{/if}
+  <summary><strong>{classText.memes}</strong></summary>
+  {#if memes.length === 0}<p class="muted">{classText.noMemes}</p>{/if}
   <ul class="stack">
     {#each memes as meme (meme.id)}
       {const isHidden = $derived(board.hidden.includes(meme.id))}
       <li class="flow apart">
-        <span>{c.by(meme.creatorName, meme.caption)}</span>
+        <span>{classText.by(meme.creatorName, meme.caption)}</span>
         <button
           class="button"
           type="button"
           onclick={() => sendCommand({ kind: 'hide', meme: meme.id, back: isHidden })}
         >
-          {isHidden ? c.show : c.hide}
+          {isHidden ? classText.show : classText.hide}
         </button>
       </li>
     {/each}

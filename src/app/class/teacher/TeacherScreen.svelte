@@ -6,7 +6,7 @@
   import { DEFAULT_COMMITTEE_SIZE } from '#core/limits'
   import { readinessOf } from '#shared/classroom/readiness'
   import { classAppText } from '#app/i18n/class/classApps'
-  import { classText as c } from '#app/i18n/class/classroom'
+  import { classText } from '#app/i18n/class/classroom'
   import { hallText } from '#app/i18n/class/hall'
   import FailedPart from '#app/ui/FailedPart.svelte'
   import { rosterText } from '#app/i18n/class/roster'
@@ -109,10 +109,10 @@
     }
   }
   async function ask(name: ExperimentName) {
-    const { ask: usualText, options } = c.experiments[name]
+    const { ask: usualText, options } = classText.experiments[name]
     // Halves that the teacher has arranged can have another right answer than even ones.
     const isArranged = name === 'split' && picked === name && loadArrangedHalves() !== null
-    const text = isArranged ? c.askSplitOf(weighSplit(chosen, board).votes) : usualText
+    const text = isArranged ? classText.askSplitOf(weighSplit(chosen, board).votes) : usualText
     picked = name
     if (await sendCommand({ kind: 'ask', about: name, text, options: [...options], keepsAnswers: true }))
       await lessonCard.show()
@@ -214,7 +214,7 @@
     {#if !board.isOver}<ResultsDownload {client} {sendCommand} />{/if}
 
     <details class="card">
-      <summary><strong>{c.rules}</strong></summary>
+      <summary><strong>{classText.rules}</strong></summary>
       <RulesForm {board} {sendCommand} />
     </details>
     <TeacherMemes {board} {sendCommand} />
@@ -250,7 +250,9 @@
     {/if}
     {#if board.rewoundTo !== null}
       <div class="card replay flow apart">
-        <p role="status">{teacherText.replay.notice(c.ago(Math.max(MIN_REPLAY_AGE_MS, now - board.rewoundTo)))}</p>
+        <p role="status">
+          {teacherText.replay.notice(classText.ago(Math.max(MIN_REPLAY_AGE_MS, now - board.rewoundTo)))}
+        </p>
         <button class="button" type="button" onclick={() => sendCommand({ kind: 'wind', to: null })}>
           {teacherText.replay.end}
         </button>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import FailedPart from '../../ui/FailedPart.svelte'
   import { learnText } from '../../i18n/learn/learn.ts'
   import type { Route } from '../../session/navigation/routes.ts'
@@ -35,7 +35,7 @@
       </header>
     {/if}
     {#await LOADERS[page]()}
-      <p class="muted">{t.loadingScreen}</p>
+      <p class="muted">{commonText.loadingScreen}</p>
     {:then { default: Page }}
       <!-- A page reads the state of its history entry when it is created. Only the lists take `entry`. -->
       {#key route.entry}<Page entry={route.entry as never} />{/key}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { messageOf } from '#shared/text/errorMessage'
   import { scriptWithCastNames } from '#shared/lab/labLink'
-  import { t } from '#app/i18n'
+  import { commonText } from '#app/i18n'
   import { draftText } from '#app/i18n/ui/drafts'
   import { labText } from '#app/i18n/lab/lab'
   import EarlierVersions from '#app/ui/EarlierVersions.svelte'
@@ -95,7 +95,7 @@
 <section class="sheet own" aria-label={text.heading} tabindex="-1" onkeydowncapture={onkeydown} {@attach reveal}>
   <header>
     <h2>{text.heading}</h2>
-    <button class="button plain icon" type="button" onclick={onclose} aria-label={t.close}>✕</button>
+    <button class="button plain icon" type="button" onclick={onclose} aria-label={commonText.close}>✕</button>
   </header>
   <p class="small">{text.scope} <a href="#/lab/workbench">{text.wholeProtocol}</a></p>
   <div class="examples flow small">

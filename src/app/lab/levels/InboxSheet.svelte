@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '#app/i18n'
+  import { commonText } from '#app/i18n'
   import { levelText } from '#app/i18n/lab/levels'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import type { Lab } from '../labState.svelte.ts'
@@ -20,7 +20,9 @@
 <section class="sheet inspector" aria-label={text.title(names[node]!)}>
   <header>
     <h2><Avatar publicKey={String(node)} size="30px" />{text.title(names[node]!)}</h2>
-    <button class="button plain icon" type="button" onclick={() => (lab.chosen = null)} aria-label={t.close}>✕</button>
+    <button class="button plain icon" type="button" onclick={() => (lab.chosen = null)} aria-label={commonText.close}>
+      ✕
+    </button>
   </header>
   {#if nodeStates[node]!.isDown}
     <p class="muted">{text.crashed}</p>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { formatLabLink } from '#shared/lab/labLink'
-  import { t } from '#app/i18n'
+  import { commonText } from '#app/i18n'
   import { GLOSSARY } from '#app/i18n/learn/glossary'
   import { levelText } from '#app/i18n/lab/levels'
   import { glossaryHref } from '../../session/navigation/learnLinks.ts'
@@ -40,7 +40,9 @@
   <section class="level-panel" aria-labelledby="level-result" {@attach uncoverDiagram}>
     <div class="flow apart">
       <p class={['eyebrow', !run.isRevealed && 'solved']}>{run.isRevealed ? levelText.solution : levelText.solved}</p>
-      <button class="button plain icon" type="button" onclick={() => (isFolded = true)} aria-label={t.close}>✕</button>
+      <button class="button plain icon" type="button" onclick={() => (isFolded = true)} aria-label={commonText.close}>
+        ✕
+      </button>
     </div>
     <h2 id="level-result">{success.text}</h2>
     <p>

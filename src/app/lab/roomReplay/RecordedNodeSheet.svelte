@@ -1,6 +1,6 @@
 <script lang="ts">
   import { LAB_MESSAGE_KINDS } from '#shared/lab/lab'
-  import { t } from '#app/i18n'
+  import { commonText } from '#app/i18n'
   import { labText } from '#app/i18n/lab/lab'
   import { clockTime } from '#app/i18n/format'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
@@ -35,7 +35,12 @@
       <Avatar publicKey={String(node)} size="30px" eyes={silence === null ? 'open' : 'closed'} />
       {node === room.me ? text.own(member.name) : member.name}
     </h2>
-    <button class="button plain icon" type="button" onclick={() => (playback.chosen = null)} aria-label={t.close}>
+    <button
+      class="button plain icon"
+      type="button"
+      onclick={() => (playback.chosen = null)}
+      aria-label={commonText.close}
+    >
       ✕
     </button>
   </header>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { accountText as text } from '../../i18n/chain/account.ts'
   import { committeeText } from '../../i18n/node/committee.ts'
   import { proofLinkText } from '../../i18n/chain/proofLink.ts'
@@ -30,11 +30,11 @@
   let isRenaming = $state(false)
 </script>
 
-<h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.account}</h1>
+<h1 class="visually-hidden" tabindex="-1">{commonText.nav.tabs.account}</h1>
 {#if session.live && status && !session.tab.isWatcher}
   <div class="cards spaced">
     <div class="column">
-      <section class="card" aria-label={t.nav.tabs.account}>
+      <section class="card" aria-label={commonText.nav.tabs.account}>
         <div class="who">
           <Avatar publicKey={status.publicKey} size="4.5rem" eyes="open" />
           <div>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Status } from '#shared/views/status'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { accountText } from '../../i18n/chain/account.ts'
   import { nodeText } from '../../i18n/node/node.ts'
   import { eraseAgent } from '../../session/node/replaceNode.ts'
@@ -30,7 +30,7 @@
     isWorking = true
     const presence = await classPresenceIn(session, room)
     if (presence !== 'none') {
-      rejection = presence === 'class' ? text.isInClass : t.now.nameNotSent
+      rejection = presence === 'class' ? text.isInClass : commonText.now.nameNotSent
       isWorking = false
       return
     }

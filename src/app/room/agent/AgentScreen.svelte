@@ -14,7 +14,7 @@
   import { browserStorage } from '../../session/browserStorage.ts'
   import type { EditorProblem } from '../../ui/editor/editorProblem.ts'
   import { AgentEditor } from './agentEditor.svelte.ts'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import EarlierVersions from '../../ui/EarlierVersions.svelte'
   import FailedPart from '../../ui/FailedPart.svelte'
@@ -229,7 +229,7 @@
 
 <svelte:window onkeydowncapture={runOnKey} />
 
-<h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.agent}</h1>
+<h1 class="visually-hidden" tabindex="-1">{commonText.nav.tabs.agent}</h1>
 {#if route.shared !== null}
   <SharedAgent packed={route.shared} ontake={openSharedAgent} ondiscard={() => router.go('#/agent')} />
 {:else}
@@ -382,11 +382,11 @@
   <DisclosureList><ProposalAttempts /><SocialActivity /></DisclosureList>
 {/if}
 
-{#snippet loading()}<p class="card muted loading">{t.loadingScreen}</p>{/snippet}
+{#snippet loading()}<p class="card muted loading">{commonText.loadingScreen}</p>{/snippet}
 
 {#snippet runStatus()}
   {#if starting}
-    <p class="muted small" role="status">{t.start.heading}: {t.start.steps[session.tab.step]}.</p>
+    <p class="muted small" role="status">{commonText.start.heading}: {commonText.start.steps[session.tab.step]}.</p>
   {/if}
   {#if session.tab.role.votingDownload !== null}
     <p class="small" role="status">{largeRoomText.agentDownload(session.tab.role.votingDownload)}</p>

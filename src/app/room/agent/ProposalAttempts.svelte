@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { AttemptView } from '#shared/views/production'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { agentText } from '../../i18n/agent/agent.ts'
   import { useApp } from '../../session/appContext.ts'
   import { stepTimes } from './stepTimes.ts'
@@ -25,7 +25,7 @@
   )
   const shown = $derived(showAll ? attempts : attempts.slice(0, COLLAPSED_ROWS))
   const outcomeText = ({ outcome, isTimedOut }: AttemptView) =>
-    isTimedOut ? t.blockStatus.timedOut : text.outcome[outcome]
+    isTimedOut ? commonText.blockStatus.timedOut : text.outcome[outcome]
 </script>
 
 <Disclosure

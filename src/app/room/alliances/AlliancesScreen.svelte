@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { allianceText as text } from '../../i18n/social/alliances.ts'
   import { backingText } from '../../i18n/social/backing.ts'
   import { useApp } from '../../session/appContext.ts'
@@ -66,7 +66,7 @@
   })
 </script>
 
-<h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.allies}</h1>
+<h1 class="visually-hidden" tabindex="-1">{commonText.nav.tabs.allies}</h1>
 {#if !session.live}
   <NodeNeeded needsNode={text.needsNode} />
 {:else if social === null}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { BlockDetail } from '#shared/views/chain'
   import type { ApiResult } from '#shared/apiResult'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { blockText, chainText } from '../../i18n/chain/chain.ts'
   import { useApp } from '../../session/appContext.ts'
   import { blockHref, blockQuery, memeHref, type Route } from '../../session/navigation/routes.ts'
@@ -228,7 +228,7 @@
     </div>
     <DisclosureList>
       {#if block.height > 0 && !light}
-        <Disclosure id="ranking" title={t.inLine} summary={blockText.rankingSummary} isPrinted>
+        <Disclosure id="ranking" title={commonText.inLine} summary={blockText.rankingSummary} isPrinted>
           {#if block.candidates.length > 0}
             <ProposerRankingTable
               candidates={block.candidates}

@@ -4,7 +4,7 @@
 </script>
 
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { blockText, chainText } from '../../i18n/chain/chain.ts'
   import { blockHref } from '../../session/navigation/routes.ts'
   import { clockTime } from '../../i18n/format.ts'
@@ -58,7 +58,10 @@
             data-status={status}
             data-mine={me === cell.block.proposer}
             style:left="{cell.lane * LANE_PX + (LANE_PX - 44) / 2}px"
-            aria-label="{t.block(row.height)}, {isolate(cell.block.proposerName)}, {statusText(cell.block, status)}"
+            aria-label="{commonText.block(row.height)}, {isolate(cell.block.proposerName)}, {statusText(
+              cell.block,
+              status
+            )}"
             title="{isolate(cell.block.proposerName)}, {statusText(cell.block, status)}"
           >
             <Avatar publicKey={cell.block.proposer} size="18px" /><span

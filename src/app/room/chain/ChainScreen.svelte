@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { BlockView } from '#shared/views/chain'
   import { parsePastedBlock } from '#core/encoding/pastedText'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { chainText } from '../../i18n/chain/chain.ts'
   import DisclosureList from '../../ui/DisclosureList.svelte'
   import TurnsCard from '../mining/TurnsCard.svelte'
@@ -125,7 +125,7 @@
 </script>
 
 <div class="chain stack far">
-  <h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.blocks}</h1>
+  <h1 class="visually-hidden" tabindex="-1">{commonText.nav.tabs.blocks}</h1>
   <form class="flow" role="search" onsubmit={find}>
     <label for="find">{chainText.searchLabel}</label>
     <input id="find" type="search" bind:value={typed} placeholder={chainText.search} {...VERBATIM} />

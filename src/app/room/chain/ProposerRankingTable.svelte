@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Candidate } from '#shared/views/chain'
   import type { FamilyRules } from '#shared/views/room'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { outcomeText } from '../../i18n/chain/candidateOutcomes.ts'
   import { familyText } from '../../ui/familyText.ts'
   import { isKnownInAdvance } from '../../session/proposerRanking.ts'
@@ -35,20 +35,20 @@
   }
 </script>
 
-<HorizontalScroll label={t.inLine}>
+<HorizontalScroll label={commonText.inLine}>
   <table>
     <thead>
       <tr>
-        <th scope="col">{t.now.column.place}</th>
-        <th scope="col">{t.now.column.node}</th>
+        <th scope="col">{commonText.now.column.place}</th>
+        <th scope="col">{commonText.now.column.node}</th>
         {#if showsTickets}
           <th scope="col">
             {text.ticket}
           </th>
         {/if}
-        <th scope="col">{t.now.column.votes}</th>
+        <th scope="col">{commonText.now.column.votes}</th>
         <th scope="col">
-          <span class="visually-hidden">{t.now.column.state}</span>
+          <span class="visually-hidden">{commonText.now.column.state}</span>
         </th>
       </tr>
     </thead>

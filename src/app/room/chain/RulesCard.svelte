@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { conflictRuleText } from '../../i18n/social/conflictRule.ts'
   import { stepsText } from '../../i18n/room/firstSteps.ts'
   import { pauseText } from '../../i18n/class/pausedRoom.ts'
@@ -65,7 +65,7 @@
       <p>
         {stepsText.uninvited(authority?.name ?? roomText.card.noAuthority)}
         <code>{shortHash(status.publicKey, 16)}</code>
-        <CopyButton text={status.publicKey} what={t.publicKey} />
+        <CopyButton text={status.publicKey} what={commonText.publicKey} />
       </p>
     {/if}
     {#if authority?.mine}

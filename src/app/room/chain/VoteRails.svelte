@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ValidatorVotes } from '#shared/chain/blockVotes'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { votesText as text } from '../../i18n/chain/blockVotes.ts'
   import { useAvatars } from '../../session/appContext.ts'
   import Avatar from '../../ui/avatars/Avatar.svelte'
@@ -23,7 +23,7 @@
       <span class="face"><Avatar {publicKey} size="100%" eyes={vote === 'none' ? 'none' : 'open'} /></span>
       <span class="name">
         <b class="truncate" translate="no" dir="auto">{name}</b>
-        {#if publicKey === me}<small class="you">{t.you}</small>{/if}
+        {#if publicKey === me}<small class="you">{commonText.you}</small>{/if}
         {#if isWeighted}<small class="muted">{text.weight(weight)}</small>{/if}
       </span>
       <span class="rail"></span>

@@ -1,5 +1,5 @@
 import type { BlockView } from '#shared/views/chain'
-import { t } from '../../i18n/index.ts'
+import { commonText } from '../../i18n/index.ts'
 import { byCheckpointText } from '../../i18n/chain/finalisedBy.ts'
 import { isTimedOut, type DisplayStatus } from './blockStatus.ts'
 
@@ -9,5 +9,7 @@ import { isTimedOut, type DisplayStatus } from './blockStatus.ts'
  */
 export function statusText(block: Pick<BlockView, 'acceptance' | 'checkpointHeight'>, status: DisplayStatus): string {
   if (block.checkpointHeight !== undefined) return byCheckpointText.status
-  return isTimedOut(block, status) ? `${t.blockStatus[status]}, ${t.blockStatus.timedOut}` : t.blockStatus[status]
+  return isTimedOut(block, status)
+    ? `${commonText.blockStatus[status]}, ${commonText.blockStatus.timedOut}`
+    : commonText.blockStatus[status]
 }

@@ -1,7 +1,7 @@
 /** Describes who voted for a block, claiming no more than the node knows. */
 import type { ValidatorVotes } from '#shared/chain/blockVotes'
 import type { BlockDetail } from '#shared/views/chain'
-import { t } from '../../i18n/index.ts'
+import { commonText } from '../../i18n/index.ts'
 import { votesText as text } from '../../i18n/chain/blockVotes.ts'
 
 /** How many missing validators are named before the sentence continues with "and 3 more". */
@@ -38,5 +38,5 @@ export function voteSummary(block: VotedBlock): string {
   // A certificate ends at the first quorum, so it says nothing about the validators that it omits.
   if (block.notarisedWeight === 0) return `${counted} ${text.onlyCertificate}`
   const missing = all.filter(each => !hasVoted(each)).map(({ name }) => name)
-  return `${counted} ${text.missing(t.listed(missing.slice(0, MAX_MISSING_NAMES), missing.length - MAX_MISSING_NAMES))}`
+  return `${counted} ${text.missing(commonText.listed(missing.slice(0, MAX_MISSING_NAMES), missing.length - MAX_MISSING_NAMES))}`
 }

@@ -5,7 +5,7 @@
 import type { Hex } from '#shared/hex'
 import type { Candidate } from '#shared/views/chain'
 import type { FamilyRules } from '#shared/views/room'
-import { t } from '../../i18n/index.ts'
+import { commonText } from '../../i18n/index.ts'
 import { winText } from '../../i18n/chain/chain.ts'
 import { familyText } from '../../ui/familyText.ts'
 import { loanReason, type KnownAlliances } from '../backing/loanReason.ts'
@@ -59,8 +59,8 @@ function rankingText(
   if (story.kind === 'only') return only(name, mine)
   if (story.kind === 'fallback') {
     const namesOf = (skipped: readonly Candidate[]): string => {
-      const named = skipped.slice(0, MAX_SKIPPED_NAMES).map(c => (live && c.mine ? t.you : c.name))
-      return t.listed(named, skipped.length - named.length)
+      const named = skipped.slice(0, MAX_SKIPPED_NAMES).map(c => (live && c.mine ? commonText.you : c.name))
+      return commonText.listed(named, skipped.length - named.length)
     }
     const ownSetback = live && places ? story.skipped.find(c => c.mine)?.setback : undefined
     if (ownSetback === 'interval' || ownSetback === 'script') return winText.skipped[ownSetback](name)

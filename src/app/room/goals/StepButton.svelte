@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { goalText } from '../../i18n/room/goals.ts'
   import { largeRoomText, roleText } from '../../i18n/node/nodeRole.ts'
   import { useApp } from '../../session/appContext.ts'
@@ -35,7 +35,7 @@
 {:else if action.kind === 'openChaos'}
   <CompanyChaosButton {primary} />
 {:else if action.kind === 'copyKey'}
-  <CopyButton text={session.node.status?.publicKey ?? ''} what={t.publicKey} label={goalText.copyKey} />
+  <CopyButton text={session.node.status?.publicKey ?? ''} what={commonText.publicKey} label={goalText.copyKey} />
 {:else}
   {const label = $derived('label' in action ? action.label : roleText.takePartNow)}
   {const makesFull = $derived(action.kind === 'addBots' || action.kind === 'becomeFull')}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { cleanPastedHex } from '#core/encoding/pastedText'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { transportText } from '../../i18n/node/transport.ts'
   import { roomText } from '../../i18n/room/roomRules.ts'
   import { useApp } from '../../session/appContext.ts'
@@ -57,7 +57,7 @@
     {#if submission.isFinal}<p>{roomText.admit.done(invitedName)}</p>{/if}
     <div class="actions">
       <button class="button" type="button" onclick={reset}>{roomText.admit.another}</button>
-      <button class="button" type="button" onclick={onclose}>{t.close}</button>
+      <button class="button" type="button" onclick={onclose}>{commonText.close}</button>
     </div>
   {:else}
     <form class="stack" onsubmit={send} novalidate>
@@ -83,7 +83,7 @@
       <p id="guest-error" class="error" role="alert">{submission.refusal}</p>
       <div class="actions">
         <button class="button primary" type="submit">{roomText.admit.do}</button>
-        <button class="button" type="button" onclick={onclose}>{t.cancel}</button>
+        <button class="button" type="button" onclick={onclose}>{commonText.cancel}</button>
       </div>
     </form>
   {/if}

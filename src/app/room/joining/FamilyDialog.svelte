@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { FamilyRules } from '#shared/views/room'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { roomText } from '../../i18n/room/roomRules.ts'
   import { useApp } from '../../session/appContext.ts'
   import { Submission } from '../transactions/submission.svelte.ts'
@@ -85,10 +85,10 @@
     <p role="status">
       {fromHeight !== null && status ? roomText.family.from(fromHeight, blocksUntil(fromHeight, status)) : ''}
     </p>
-    <div class="actions"><button class="button" type="button" onclick={onclose}>{t.close}</button></div>
+    <div class="actions"><button class="button" type="button" onclick={onclose}>{commonText.close}</button></div>
   {:else if room?.scheduled}
     <p>{roomText.family.busy(room.scheduled.fromHeight)}</p>
-    <div class="actions"><button class="button" type="button" onclick={onclose}>{t.close}</button></div>
+    <div class="actions"><button class="button" type="button" onclick={onclose}>{commonText.close}</button></div>
   {:else if room}
     <form class="stack wide" onsubmit={send}>
       <FamilyChoice families={room.families} {rules} onchoose={each => (chosen = each)} />
@@ -128,7 +128,7 @@
       <p class="error" role="alert">{submission.refusal}</p>
       <div class="actions">
         <button class="button primary" type="submit">{roomText.family.do}</button>
-        <button class="button" type="button" onclick={onclose}>{t.cancel}</button>
+        <button class="button" type="button" onclick={onclose}>{commonText.cancel}</button>
       </div>
     </form>
   {/if}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { pauseText } from '../../i18n/class/pausedRoom.ts'
   import { useApp } from '../../session/appContext.ts'
   import { presentAndMissing, isQuorumLost } from './governance.ts'
@@ -34,7 +34,7 @@
 <Dialog title={text.title} {onclose}>
   {#if done || !stalled}
     <p role="status">{done ? text.done : text.over}</p>
-    <div class="actions"><button class="button" type="button" onclick={onclose}>{t.close}</button></div>
+    <div class="actions"><button class="button" type="button" onclick={onclose}>{commonText.close}</button></div>
   {:else}
     {#if missing.length > 0}<p class="strong">{pauseText.missing(names(missing))}</p>{/if}
     <p>{present.length === 0 ? text.alone : text.present(names(present))}</p>

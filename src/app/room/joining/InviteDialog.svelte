@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { SharedCheckpoint } from '#shared/api'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { checkpointText } from '../../i18n/node/checkpoint.ts'
   import { exampleText } from '../../i18n/room/examples.ts'
   import { inviteText } from '../../i18n/room/invite.ts'
@@ -96,7 +96,7 @@
       <p class="typed">{inviteText.typed} <strong translate="no">{shortAddress}</strong></p>
     {/if}
     <p class="link"><code>{link}</code></p>
-    <CopyButton text={link} what={inviteText.copyName} label={t.copy} primary />
+    <CopyButton text={link} what={inviteText.copyName} label={commonText.copy} primary />
     <label class="check">
       <input
         type="checkbox"

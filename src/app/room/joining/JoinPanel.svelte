@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { useApp } from '../../session/appContext.ts'
   import { buildDiagnosticReport } from '../../session/diagnosticReport.ts'
   import { KEY_RUNS_ELSEWHERE, type StartStep } from '../../session/node/tabNode.svelte.ts'
@@ -44,14 +44,16 @@
 </script>
 
 {#snippet buttons()}
-  <button class="button primary" type="submit">{t.now.join}</button>
-  <button class="button plain" type="button" onclick={joinAsLightNode}>{t.now.watch}</button>
+  <button class="button primary" type="submit">{commonText.now.join}</button>
+  <button class="button plain" type="button" onclick={joinAsLightNode}>{commonText.now.watch}</button>
 {/snippet}
 {#snippet temporary()}
   {#if session.tab.blockedByStorage}
     <div class="temporary">
-      <p class="muted small">{t.start.temporaryNote}</p>
-      <button class="button" type="button" onclick={() => session.tab.joinTemporarily()}>{t.start.temporary}</button>
+      <p class="muted small">{commonText.start.temporaryNote}</p>
+      <button class="button" type="button" onclick={() => session.tab.joinTemporarily()}>
+        {commonText.start.temporary}
+      </button>
     </div>
   {/if}
 {/snippet}
@@ -63,7 +65,7 @@
     {#if !expectsClass()}
       <form onsubmit={join} novalidate>
         {#if session.settings.name === null}
-          <label class="small muted" for={id}>{t.now.name} {t.now.nameIsPublic}</label>
+          <label class="small muted" for={id}>{commonText.now.name} {commonText.now.nameIsPublic}</label>
           <NameInput
             {id}
             autocomplete="nickname"
@@ -79,7 +81,7 @@
         {:else}
           <p class="flow">
             <span>
-              {t.now.name} {t.now.nameIsPublic}: <strong><bdi>{session.settings.name}</bdi></strong>
+              {commonText.now.name} {commonText.now.nameIsPublic}: <strong><bdi>{session.settings.name}</bdi></strong>
             </span>
             {@render buttons()}
           </p>
@@ -88,7 +90,7 @@
     {/if}
   </div>
 {:else if session.tab.phase === 'starting'}
-  {const heading = $derived(session.tab.isRestarting ? t.start.restarting : t.start.heading)}
+  {const heading = $derived(session.tab.isRestarting ? commonText.start.restarting : commonText.start.heading)}
   <section class="card steps" aria-label={heading}>
     <h2>{heading}</h2>
     <ol class="stack wide">
@@ -99,12 +101,14 @@
         >
           <span class="mark" aria-hidden="true">{i < stepIndex ? '✓' : ''}</span>
           <span>
-            {t.start.steps[step]}{#if i < stepIndex}<span class="visually-hidden">: {t.start.done}</span>{/if}
+            {commonText.start.steps[step]}{#if i < stepIndex}
+              <span class="visually-hidden">: {commonText.start.done}</span>
+            {/if}
             {#if i === stepIndex && step === 'node' && lastEvent}<span class="muted small below">{lastEvent}</span>{/if}
             {#if i === stepIndex && waitedMs >= SLOW_MS}
               <span class="muted small below">
-                {serverProblem ? '' : t.start.slow[step]}
-                {t.start.elapsed(waitedMs)}.
+                {serverProblem ? '' : commonText.start.slow[step]}
+                {commonText.start.elapsed(waitedMs)}.
               </span>
             {/if}
           </span>
@@ -128,10 +132,10 @@
     <KeyElsewherePanel />
   {/await}
 {:else if session.tab.phase === 'failed' && session.tab.failure}
-  {const heading = $derived(session.tab.hasCrashed ? t.start.crashed : t.start.failed)}
+  {const heading = $derived(session.tab.hasCrashed ? commonText.start.crashed : commonText.start.failed)}
   <section class="card failed stack wide" aria-label={heading}>
     <h2>{heading}</h2>
-    <p>{overlay.loadFailures > 0 ? t.screenFailed : session.tab.failure.message}</p>
+    <p>{overlay.loadFailures > 0 ? commonText.screenFailed : session.tab.failure.message}</p>
     {#if session.tab.failure.code === 'bad-name'}
       {#await whenLoaded(joinClassForm()) then { default: JoinClassForm }}
         <JoinClassForm />
@@ -139,13 +143,19 @@
     {/if}
     <div class="actions">
       {#if session.tab.failure.code === 'outdated'}
-        <button class="button primary" type="button" onclick={() => location.reload()}>{t.start.reload}</button>
+        <button class="button primary" type="button" onclick={() => location.reload()}>
+          {commonText.start.reload}
+        </button>
       {:else if session.tab.failure.code !== 'bad-name'}
         <button class="button primary" type="button" onclick={() => session.tab.retry()}>
-          {session.tab.hasCrashed ? t.start.restart : t.start.retry}
+          {session.tab.hasCrashed ? commonText.start.restart : commonText.start.retry}
         </button>
       {/if}
-      <CopyButton text={() => buildDiagnosticReport(session, clock)} what={t.start.reportName} label={t.start.report} />
+      <CopyButton
+        text={() => buildDiagnosticReport(session, clock)}
+        what={commonText.start.reportName}
+        label={commonText.start.report}
+      />
     </div>
     {@render temporary()}
   </section>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { keyLockText as text } from '../../i18n/node/keyLock.ts'
   import { useApp } from '../../session/appContext.ts'
 
@@ -11,7 +11,7 @@
   <h2>{text.elsewhereTitle}</h2>
   <p role="alert">{tab.failure?.message}</p>
   <div class="actions">
-    <button class="button primary" type="button" onclick={() => tab.retry()}>{t.start.retry}</button>
+    <button class="button primary" type="button" onclick={() => tab.retry()}>{commonText.start.retry}</button>
     <button class="button" type="button" onclick={() => tab.watch()}>{text.notNow}</button>
   </div>
 </section>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ConflictRule } from '#shared/views/room'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { nodeText } from '../../i18n/node/node.ts'
   import { useApp } from '../../session/appContext.ts'
   import { createNewNetwork } from '../../session/node/replaceNode.ts'
@@ -24,6 +24,6 @@
   <ConflictRuleChoice bind:rule={conflicts} />
   <div class="actions">
     <button class="button primary" type="button" onclick={foundRoom}>{nodeText.newNetworkDo}</button>
-    <button class="button" type="button" onclick={onclose}>{t.cancel}</button>
+    <button class="button" type="button" onclick={onclose}>{commonText.cancel}</button>
   </div>
 </Dialog>

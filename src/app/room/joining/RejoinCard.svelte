@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { returningText as r } from '../../i18n/room/rejoin.ts'
+  import { returningText } from '../../i18n/room/rejoin.ts'
   import type { LoadFailureCause } from '../../session/loadFailure.ts'
   import { useApp } from '../../session/appContext.ts'
   import { saveFile } from '../../ui/saveFile.ts'
@@ -15,7 +15,7 @@
   const { nextClass: loadNextClass } = useOtherParts()
   const { settings, tab } = session
   const id = $props.id()
-  const notice = $derived(r[why])
+  const notice = $derived(returningText[why])
   /** Whether continuing leaves data behind that the user may want to save first. */
   const offersExport = $derived(why === 'chain' || why === 'room' || why === 'earlier')
   let working = $state(false)
@@ -27,8 +27,8 @@
       why === 'earlier' && earlier !== null ? api.exportEarlier(earlier) : api.exportNode(true, null)
     )
     working = false
-    if (result.ok) saveFile(r.fileName(settings.name ?? 'agent'), result.value, 'application/octet-stream')
-    announcer.announceNow(result.ok ? r.saved(result.value.length) : result.message)
+    if (result.ok) saveFile(returningText.fileName(settings.name ?? 'agent'), result.value, 'application/octet-stream')
+    announcer.announceNow(result.ok ? returningText.saved(result.value.length) : result.message)
   }
 
   /** A student keeps their name. The class's code is not part of the first screen, and may fail to load. */
@@ -63,12 +63,12 @@
           disabled={tab.transactions.resubmission === 'running'}
           onclick={() => tab.transactions.rejoinAndResubmit()}
         >
-          {r.resubmit}
+          {returningText.resubmit}
         </button>
       {/if}
       {#if offersExport}
         <button class="button" type="button" disabled={working} onclick={save}>
-          {working ? r.saving : r.save}
+          {working ? returningText.saving : returningText.save}
         </button>
       {/if}
     </div>

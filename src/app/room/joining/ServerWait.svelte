@@ -1,6 +1,6 @@
 <script lang="ts">
   import { t as shellText } from '../../i18n/index.ts'
-  import { serverWaitText as t } from '../../i18n/shell/serverWait.ts'
+  import { serverWaitText } from '../../i18n/shell/serverWait.ts'
   import type { ServerProblem } from '../../session/bootstrap.ts'
   import { useApp } from '../../session/appContext.ts'
 
@@ -9,12 +9,14 @@
   const { session } = useApp()
 </script>
 
-<p role="status">{t.cause[problem.cause](problem.address, problem.status)}</p>
+<p role="status">{serverWaitText.cause[problem.cause](problem.address, problem.status)}</p>
 <div class="actions">
   <a class="button" href="#/check">{shellText.checkConnection}</a>
-  <button class="button" type="button" onclick={() => session.tab.stop()}>{t.cancel}</button>
+  <button class="button" type="button" onclick={() => session.tab.stop()}>{serverWaitText.cancel}</button>
   {#if problem.kind !== 'own' && session.settings.room === null}
-    <button class="button" type="button" onclick={() => session.tab.serverWait.skip()}>{t.withoutServer}</button>
+    <button class="button" type="button" onclick={() => session.tab.serverWait.skip()}>
+      {serverWaitText.withoutServer}
+    </button>
   {/if}
 </div>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
-  import { keyLockText as k } from '../../i18n/node/keyLock.ts'
+  import { commonText } from '../../i18n/index.ts'
+  import { keyLockText } from '../../i18n/node/keyLock.ts'
   import { useApp } from '../../session/appContext.ts'
   import Dialog from '../../ui/Dialog.svelte'
   import Avatar from '../../ui/avatars/Avatar.svelte'
@@ -27,11 +27,11 @@
   const focus = (input: HTMLInputElement) => input.focus()
 </script>
 
-<section class="card stack" aria-label={k.unlockTitle(agent.name)}>
-  <h2><Avatar known={avatarNamed(agent.name)} /> {k.unlockTitle(agent.name)}</h2>
-  <p>{k.unlockText(agent.name)}</p>
+<section class="card stack" aria-label={keyLockText.unlockTitle(agent.name)}>
+  <h2><Avatar known={avatarNamed(agent.name)} /> {keyLockText.unlockTitle(agent.name)}</h2>
+  <p>{keyLockText.unlockText(agent.name)}</p>
   <form class="stack" onsubmit={unlock}>
-    <label for="unlock-passphrase">{k.passphrase}</label>
+    <label for="unlock-passphrase">{keyLockText.passphrase}</label>
     <input
       id="unlock-passphrase"
       type="password"
@@ -44,21 +44,21 @@
     />
     <p id="unlock-error" class="error" role="alert">{error}</p>
     <div class="actions">
-      <button class="button primary" type="submit">{k.unlock}</button>
-      <button class="button" type="button" onclick={() => session.tab.watch()}>{k.notNow}</button>
+      <button class="button primary" type="submit">{keyLockText.unlock}</button>
+      <button class="button" type="button" onclick={() => session.tab.watch()}>{keyLockText.notNow}</button>
       <button class="button plain" type="button" onclick={() => (isConfirmingForget = true)} aria-haspopup="dialog">
-        {k.forgot}
+        {keyLockText.forgot}
       </button>
     </div>
   </form>
 </section>
 {#if isConfirmingForget}
-  <Dialog title={k.forgetTitle(agent.name)} onclose={() => (isConfirmingForget = false)}>
-    <p>{k.forgetText(agent.name)}</p>
-    <p>{k.forgetKey}</p>
+  <Dialog title={keyLockText.forgetTitle(agent.name)} onclose={() => (isConfirmingForget = false)}>
+    <p>{keyLockText.forgetText(agent.name)}</p>
+    <p>{keyLockText.forgetKey}</p>
     <div class="actions">
-      <button class="button danger" type="button" onclick={forget}>{k.forget(agent.name)}</button>
-      <button class="button" type="button" onclick={() => (isConfirmingForget = false)}>{t.cancel}</button>
+      <button class="button danger" type="button" onclick={forget}>{keyLockText.forget(agent.name)}</button>
+      <button class="button" type="button" onclick={() => (isConfirmingForget = false)}>{commonText.cancel}</button>
     </div>
   </Dialog>
 {/if}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { useApp } from '../../session/appContext.ts'
   import { chosenName, restoreSuggestion } from './chosenName.svelte.ts'
 
@@ -10,11 +10,11 @@
 </script>
 
 {#if chosenName.askedAt !== null && clock.seconds - chosenName.askedAt >= NOTE_AFTER_MS}
-  <p class="small muted" role="status">{t.now.askingForClass}</p>
+  <p class="small muted" role="status">{commonText.now.askingForClass}</p>
 {:else if chosenName.isWithheld}
   <div class="caution stack small" {@attach note => note.scrollIntoView({ block: 'center' })}>
-    <p role="alert">{t.now.nameNotSent}</p>
-    <p><button class="button" type="submit" onclick={restoreSuggestion}>{t.now.joinUnnamed}</button></p>
+    <p role="alert">{commonText.now.nameNotSent}</p>
+    <p><button class="button" type="submit" onclick={restoreSuggestion}>{commonText.now.joinUnnamed}</button></p>
   </div>
 {/if}
 

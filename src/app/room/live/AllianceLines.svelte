@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { storyText } from '../../i18n/room/roomStory.ts'
   import { useApp } from '../../session/appContext.ts'
   import { settleCrossedOffers } from '../alliances/crossedOffers.svelte.ts'
@@ -31,7 +31,7 @@
 
   function describe({ status, mine, members }: Tie): string {
     const others = members.filter(({ publicKey }) => publicKey !== me).map(({ name }) => name)
-    return storyText.ties[status](t.listed(mine ? [t.you, ...others] : others, 0))
+    return storyText.ties[status](commonText.listed(mine ? [commonText.you, ...others] : others, 0))
   }
 </script>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Component } from 'svelte'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { blockHref } from '../../session/navigation/routes.ts'
   import { displayStatus, isTimedOut, STATUS_ICON } from '../chain/blockStatus.ts'
   import { familyText } from '../../ui/familyText.ts'
@@ -70,7 +70,7 @@
 
 <!-- A scrollable region must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<section class="strip" aria-label={t.now.strip} tabindex="0" bind:this={strip}>
+<section class="strip" aria-label={commonText.now.strip} tabindex="0" bind:this={strip}>
   <ol {@attach slide(decided[0]?.height ?? 0)}>
     {#each decided as block, i (block.height)}
       {const status = $derived(displayStatus(block, view.rankings.get(block.height)?.candidates))}
@@ -89,13 +89,13 @@
           <span class="proposer struck">
             <Avatar publicKey={block.proposer} size="20px" />
             <span class="name" dir="auto" translate={isMine(block.proposer) ? 'yes' : 'no'}>
-              {isMine(block.proposer) ? t.you : proposerLabel(view, block)}
+              {isMine(block.proposer) ? commonText.you : proposerLabel(view, block)}
             </span>
           </span>
           <span class="foot">
             <span class="status" data-status={status}>
               <span aria-hidden="true">{STATUS_ICON[status]}</span>
-              {t.blockStatus[isTimedOut(block, status) ? 'timedOut' : status]}
+              {commonText.blockStatus[isTimedOut(block, status) ? 'timedOut' : status]}
             </span>
             <span class="height">#{block.height}</span>
           </span>
@@ -105,7 +105,7 @@
       <li class="empty muted">
         {view.round
           ? familyText(view.round.rules).emptyIn(countdown(view.round.startAt - view.now()))
-          : t.now.emptyStrip}
+          : commonText.now.emptyStrip}
       </li>
     {/each}
   </ol>

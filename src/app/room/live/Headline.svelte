@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Hex } from '#shared/hex'
   import type { BlockView } from '#shared/views/chain'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { useApp } from '../../session/appContext.ts'
   import NoBreakText from '../../ui/NoBreakText.svelte'
   import WhyButton from '../why/WhyButton.svelte'
@@ -18,7 +18,7 @@
   const view = $derived(session.view)
   const head = $derived(headlineBlock(view.chain))
   const text = $derived.by(() => {
-    if (head === null) return t.headline.none
+    if (head === null) return commonText.headline.none
     const block = { ...head, proposerName: proposerLabel(view, head) }
     const viewer = session.live ? view.status : null
     const described = block.status === 'final' ? describe?.(block, viewer?.publicKey) : null
@@ -26,7 +26,7 @@
   })
 </script>
 
-<section aria-label={t.headline.label}>
+<section aria-label={commonText.headline.label}>
   {#if session.live}
     <h1 class="live" tabindex="-1"><NoBreakText {text} /></h1>
   {:else if head}

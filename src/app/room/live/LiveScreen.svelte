@@ -1,6 +1,6 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { useApp } from '../../session/appContext.ts'
   import { isHall, liveNodes, simulatedNodes } from './ringLayout.ts'
   import { LAZY_PARTS } from './lazyParts.ts'
@@ -102,14 +102,16 @@
       <Headline describe={Backed?.backedHeadline} />
     {:else}
       <div class="pitch">
-        <h1 class="first" tabindex="-1">{t.now.heading}</h1>
-        <p class="lead muted">{t.now.lead(session.sim.nodes.length || DEFAULT_SIMULATION.nodes)}</p>
+        <h1 class="first" tabindex="-1">{commonText.now.heading}</h1>
+        <p class="lead muted">{commonText.now.lead(session.sim.nodes.length || DEFAULT_SIMULATION.nodes)}</p>
         <p class="starts">
-          <a class="button primary" href={HAND_PLAY_HREF}>{t.now.toMatch}</a>
-          <a class="button" href={TAB_HREFS.agent}>{t.now.toAgent}</a>
+          <a class="button primary" href={HAND_PLAY_HREF}>{commonText.now.toMatch}</a>
+          <a class="button" href={TAB_HREFS.agent}>{commonText.now.toAgent}</a>
         </p>
       </div>
-      {#if session.simulation.failure !== null}<p role="alert">{t.now.simFailed(session.simulation.failure)}</p>{/if}
+      {#if session.simulation.failure !== null}
+        <p role="alert">{commonText.now.simFailed(session.simulation.failure)}</p>
+      {/if}
     {/if}
   </header>
   <div class={['rule', { brief: hasCommittee }]}>
@@ -122,7 +124,7 @@
         <div class="chance"><Backed.OwnChance isCompact /></div>
       {/if}
       <button class="button" type="button" aria-haspopup="dialog" onclick={() => (overlay.open = 'invite')}>
-        {t.now.invite}
+        {commonText.now.invite}
       </button>
     {:else}
       <Headline />
@@ -163,10 +165,13 @@
     {#if Live}
       {#if !session.tab.isWatcher}<Live.NextStep {onpick} onlist={() => (showsGoals = true)} />{/if}
     {:else if session.tab.phase === 'simulation'}
-      <section class="card play" aria-label={t.now.play}>
-        <p><strong>{t.now.play}</strong> {t.now.joinNote} <span class="detail">{t.now.joinDetail}</span></p>
+      <section class="card play" aria-label={commonText.now.play}>
+        <p>
+          <strong>{commonText.now.play}</strong> {commonText.now.joinNote}
+          <span class="detail">{commonText.now.joinDetail}</span>
+        </p>
         <JoinPanel />
-        <a class="course" href={TAB_HREFS.course}>{t.now.toCourse}</a>
+        <a class="course" href={TAB_HREFS.course}>{commonText.now.toCourse}</a>
       </section>
     {:else}
       <JoinPanel />

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { transportText } from '../../i18n/node/transport.ts'
   import { liveText } from '../../i18n/room/live.ts'
   import { useApp } from '../../session/appContext.ts'
@@ -55,34 +55,36 @@
   {/if}
   <dl class="stack">
     <div>
-      <dt>{t.now.avatar}</dt>
+      <dt>{commonText.now.avatar}</dt>
       <dd>{session.view.avatarOf(node.publicKey).outline.name}</dd>
     </div>
     <div>
-      <dt>{t.now.column.state}</dt>
+      <dt>{commonText.now.column.state}</dt>
       <dd>{stateText(node)}</dd>
     </div>
     {#if node.headHeight !== null}
       <div>
-        <dt>{t.now.column.head}</dt>
+        <dt>{commonText.now.column.head}</dt>
         <dd>#{node.headHeight}</dd>
       </div>
     {/if}
     {#if node.finalHeight !== null}
       <div>
-        <dt>{t.now.column.final}</dt>
+        <dt>{commonText.now.column.final}</dt>
         <dd>#{node.finalHeight}</dd>
       </div>
     {/if}
     {#if node.transport}
       <div>
-        <dt>{t.now.column.link}</dt>
+        <dt>{commonText.now.column.link}</dt>
         <dd>{transportText[node.transport][0]}: {transportText[node.transport][1]}</dd>
       </div>
     {/if}
     <div>
-      <dt>{t.publicKey}</dt>
-      <dd><code>{shortHash(node.publicKey, 12)}</code> <CopyButton text={node.publicKey} what={t.publicKey} /></dd>
+      <dt>{commonText.publicKey}</dt>
+      <dd>
+        <code>{shortHash(node.publicKey, 12)}</code> <CopyButton text={node.publicKey} what={commonText.publicKey} />
+      </dd>
     </div>
   </dl>
   {#if node.index !== null}

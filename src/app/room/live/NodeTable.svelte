@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { transportText } from '../../i18n/node/transport.ts'
   import { stateText, type RingNode } from './ringLayout.ts'
   import AgentLabel from '../../ui/AgentLabel.svelte'
@@ -16,27 +16,27 @@
   /** The most rows. A search finds the other nodes. */
   const MAX_ROWS = 48
   const stateOf = (node: RingNode) =>
-    node.online && !node.cut && !node.validator && !node.standing ? t.now.state.observer : stateText(node)
+    node.online && !node.cut && !node.validator && !node.standing ? commonText.now.state.observer : stateText(node)
   const linkOf = (node: RingNode) => (node.transport ? transportText[node.transport][0] : '')
   const height = (value: number | null) => (value === null ? '' : `#${value}`)
 </script>
 
-<Dialog title={t.now.nodes} {onclose}>
+<Dialog title={commonText.now.nodes} {onclose}>
   <AgentSearch agents={nodes} limit={MAX_ROWS}>
     {#snippet children(found)}
       <!-- A scrollable region must be reachable by keyboard. -->
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <div class="scroll-x" role="group" aria-label={t.now.nodes} tabindex="0">
+      <div class="scroll-x" role="group" aria-label={commonText.now.nodes} tabindex="0">
         <table>
           <thead>
             <tr>
-              <th scope="col">{t.now.column.node}</th>
-              <th scope="col">{t.now.column.state}</th>
+              <th scope="col">{commonText.now.column.node}</th>
+              <th scope="col">{commonText.now.column.state}</th>
               <th scope="col">
-                {t.now.column.head}
+                {commonText.now.column.head}
               </th>
-              <th scope="col">{t.now.column.final}</th>
-              <th scope="col">{t.now.column.link}</th>
+              <th scope="col">{commonText.now.column.final}</th>
+              <th scope="col">{commonText.now.column.link}</th>
             </tr>
           </thead>
           <tbody>
@@ -47,10 +47,10 @@
                     class="button plain"
                     type="button"
                     onclick={() => onpick(node.publicKey)}
-                    aria-label={t.now.openNode(node.name)}
+                    aria-label={commonText.now.openNode(node.name)}
                   >
                     <AgentLabel publicKey={node.publicKey} name={node.name} mine={node.mine} />
-                  </button>{#if node.kind}<span class="muted small">{t.now.kind[node.kind]}</span>{/if}
+                  </button>{#if node.kind}<span class="muted small">{commonText.now.kind[node.kind]}</span>{/if}
                 </td>
                 <td>{stateOf(node)}</td>
                 <td>{height(node.headHeight)}</td>

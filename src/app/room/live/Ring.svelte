@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { useApp } from '../../session/appContext.ts'
   import { familyText } from '../../ui/familyText.ts'
   import { countdown } from '../../i18n/format.ts'
@@ -155,7 +155,7 @@
   const loneDecider = $derived.by(() => {
     const authority = view.status?.room.authority
     if (!authority || !finalisedBy?.isAuthorityAlone) return null
-    return view.servers.has(authority.publicKey) ? t.now.alone.server : t.now.alone.authority
+    return view.servers.has(authority.publicKey) ? commonText.now.alone.server : commonText.now.alone.authority
   })
   const celebratingWinner = $derived(
     !isCrowd &&
@@ -212,10 +212,10 @@
   /** A node that has dropped out is drawn asleep, and one that was switched off has crossed eyes. */
   const eyesOf = (node: RingNode) => (node.online || node.cut ? 'open' : node.index === null ? 'closed' : 'crossed')
   const isOwn = (node: RingNode) => node.mine && session.live
-  const roleOf = (node: RingNode) => (isOwn(node) ? t.you : node.kind && t.now.kind[node.kind])
+  const roleOf = (node: RingNode) => (isOwn(node) ? commonText.you : node.kind && commonText.now.kind[node.kind])
   /** A caption leaves no room for another node's role. */
   function subtitleOf(node: RingNode): string {
-    if (node.cut) return t.now.state.cut
+    if (node.cut) return commonText.now.state.cut
     const role = roleOf(node)
     const caption = captionOf?.(node.publicKey, geometry)
     if (caption === undefined) return role ?? ''
@@ -256,10 +256,10 @@
   }
   $effect(() => void (isSettled = nodes.length > 0))
   const stateOf = (node: RingNode) =>
-    node.cut || node.standing ? stateText(node) : t.now.nodeState(node.online, node.headHeight)
+    node.cut || node.standing ? stateText(node) : commonText.now.nodeState(node.online, node.headHeight)
 </script>
 
-<section aria-label={t.now.nodes} bind:clientWidth={availableWidth} {@attach placement?.watch}>
+<section aria-label={commonText.now.nodes} bind:clientWidth={availableWidth} {@attach placement?.watch}>
   <div class="ring" data-measured bind:clientWidth={size} {@attach seen.watch}>
     {#if size > 0}
       <Dial {radius} {size} share={isHalted ? 0 : share} />
@@ -267,15 +267,15 @@
       <VoteDots {view} positions={positionByKey} {radius} isStatic={() => skipsAnimation() || !seen.isVisible} />
       <div class={['centre', { pictured: face }]}>
         {#if nodes.length === 0}
-          <p class="label wait">{slow ? t.now.loadingSlow : t.now.loading}</p>
+          <p class="label wait">{slow ? commonText.now.loadingSlow : commonText.now.loading}</p>
         {:else}
-          <p class="label when">{isHalted ? t.now.noCountdown : text.clock[remainingMs > 0 ? 0 : 1]}</p>
+          <p class="label when">{isHalted ? commonText.now.noCountdown : text.clock[remainingMs > 0 ? 0 : 1]}</p>
           <p class="time" translate="no">{isHalted ? '–:––' : countdown(remainingMs)}</p>
           {#if round}
             {#if face}
               <div class="face">{@render face()}</div>
             {:else}
-              <p class="label height">{t.now.forBlock(round.height)}</p>
+              <p class="label height">{commonText.now.forBlock(round.height)}</p>
               <p class="proposers" aria-hidden="true">
                 {#each proposals.slice(0, MAX_PROPOSERS_SHOWN) as { proposer, votes } (proposer)}
                   <span class={{ behind: votes < leadingVotes }} data-proposer={proposer} {@attach animateProposal}>
@@ -286,21 +286,21 @@
             {/if}
             {#if isBetweenRounds && loneDecider !== null && head?.height === finalHeight}
               <p class="label votes">{loneDecider}</p>
-              <p class="label votes">{t.now.madeFinal(finalHeight)}</p>
+              <p class="label votes">{commonText.now.madeFinal(finalHeight)}</p>
             {:else if isBetweenRounds && head?.status === 'final' && 3 * head.finalisedWeight > 2 * head.totalWeight}
-              <p class="label votes">{t.now.votes(head.finalisedWeight, head.totalWeight)}</p>
-              <p class="label votes">{t.now.madeFinal(head.height)}</p>
+              <p class="label votes">{commonText.now.votes(head.finalisedWeight, head.totalWeight)}</p>
+              <p class="label votes">{commonText.now.madeFinal(head.height)}</p>
             {:else}
-              <p class="label votes">{t.now.votes(leadingVotes, round.totalWeight)}</p>
-              <p class="label votes">{t.now.needed(round.neededWeight)}</p>
+              <p class="label votes">{commonText.now.votes(leadingVotes, round.totalWeight)}</p>
+              <p class="label votes">{commonText.now.needed(round.neededWeight)}</p>
             {/if}
           {:else if finalisedBy}
             {#if loneDecider !== null}
               <p class="label votes">{loneDecider}</p>
             {:else}
-              <p class="label signed">{t.now.signers(finalisedBy.signers, finalisedBy.validators)}</p>
+              <p class="label signed">{commonText.now.signers(finalisedBy.signers, finalisedBy.validators)}</p>
             {/if}
-            <p class="label votes">{t.now.madeFinal(finalHeight)}</p>
+            <p class="label votes">{commonText.now.madeFinal(finalHeight)}</p>
           {/if}
         {/if}
       </div>
@@ -317,7 +317,7 @@
           >
             {#if bubble ?? (!session.live && celebratingWinner === node.publicKey)}
               <span class={['bubble', bubble?.mine && 'personal']} aria-hidden="true">
-                {bubble?.says ?? t.now.mineWon}
+                {bubble?.says ?? commonText.now.mineWon}
               </span>
             {/if}
             <button
@@ -344,14 +344,16 @@
             style:left="{size / 2 + position.x * radius}px"
             style:top="{size / 2 + position.y * radius}px"
           >
-            <button type="button" onclick={onjoin} aria-label={t.now.takeFreeSlot}></button>
-            <span class="name" aria-hidden="true">{t.now.freeSlot}</span>
+            <button type="button" onclick={onjoin} aria-label={commonText.now.takeFreeSlot}></button>
+            <span class="name" aria-hidden="true">{commonText.now.freeSlot}</span>
           </li>
         {/if}
       </ul>
     {/if}
   </div>
-  {#if nodes.length > onRing.length}<p class="more muted small">{t.now.nodesMore(nodes.length - onRing.length)}</p>{/if}
+  {#if nodes.length > onRing.length}
+    <p class="more muted small">{commonText.now.nodesMore(nodes.length - onRing.length)}</p>
+  {/if}
 </section>
 
 <style>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { committeeText as text } from '../../i18n/node/committee.ts'
   import { useApp } from '../../session/appContext.ts'
   import Avatar from '../../ui/avatars/Avatar.svelte'
@@ -42,10 +42,10 @@
     <button
       class={['own', status.validator && 'seated']}
       type="button"
-      aria-label={t.now.openNode(t.you)}
+      aria-label={commonText.now.openNode(commonText.you)}
       onclick={() => onpick(status.publicKey)}
     >
-      <Avatar publicKey={status.publicKey} size="28px" eyes="open" />{t.you}
+      <Avatar publicKey={status.publicKey} size="28px" eyes="open" />{commonText.you}
     </button>
     <p class="about">
       {turn?.sentence ?? (committee ? text.takeTurns : text.light)}

@@ -1,10 +1,10 @@
 /** Builds the Live screen's headline, which says in one sentence how the latest block fared. */
 import type { BlockView, Candidate, ChainView } from '#shared/views/chain'
 import type { Status } from '#shared/views/status'
-import { t } from '../../i18n/index.ts'
+import { commonText } from '../../i18n/index.ts'
 import { decidedHead } from '../chain/winnerStory.ts'
 
-const text = t.headline
+const text = commonText.headline
 
 /**
  * Chooses the headline's block, or null before the first. A notarised block is normally final a

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { t } from '../../i18n/index.ts'
+import { commonText } from '../../i18n/index.ts'
 import { explainRanking } from '../../i18n/room/rankingExplanations.ts'
 import { NodeState } from '../../session/nodeState.svelte.ts'
 import { FakeNetwork } from '../../testing/fakeBackend.ts'
@@ -41,7 +41,7 @@ it('marks every other node as out of reach once the user has cut all links, incl
 })
 
 it('gives the votes out of all votes, and the quorum separately', () =>
-  expect([t.now.votes(0, 5), t.now.needed(4)]).toEqual(['0 of 5 votes', '4 needed']))
+  expect([commonText.now.votes(0, 5), commonText.now.needed(4)]).toEqual(['0 of 5 votes', '4 needed']))
 
 it('uses neither "midnight" nor "ticket" on the first screen and on Live', () => {
   const { first, only, fallback, clock, emptyIn, willPropose } = familyText({
@@ -49,7 +49,15 @@ it('uses neither "midnight" nor "ticket" on the first screen and on Live', () =>
     mode: 'lowestHash'
   })
   const stories = [first('Fern', false, 7), only('Fern', false), fallback('Fern', false, 'Moth')]
-  const texts = [t.now.heading, t.now.lead(5), t.now.joinNote, ...stories, ...clock, emptyIn('0:01'), willPropose]
+  const texts = [
+    commonText.now.heading,
+    commonText.now.lead(5),
+    commonText.now.joinNote,
+    ...stories,
+    ...clock,
+    emptyIn('0:01'),
+    willPropose
+  ]
   expect(texts.join(' ')).not.toMatch(/midnight|ticket/i)
 })
 

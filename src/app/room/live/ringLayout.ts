@@ -4,7 +4,7 @@ import type { AgentView } from '#shared/views/agents'
 import type { PeerView, Transport } from '#shared/views/network'
 import type { Status } from '#shared/views/status'
 import type { SimNodeView } from '#shared/api'
-import { t } from '../../i18n/index.ts'
+import { commonText } from '../../i18n/index.ts'
 import { isCutOff } from '../nodeCondition.ts'
 import { nameInClass } from '../../session/openClass.svelte.ts'
 import { hearsNoVotes } from '../joining/committeeTurn.ts'
@@ -16,7 +16,7 @@ export interface RingNode {
   kind: 'server' | 'practice' | null
   online: boolean
   /** Set if this tab cannot hear the node, and knows only what the chain says about it. */
-  standing?: keyof typeof t.now.standing
+  standing?: keyof typeof commonText.now.standing
   validator: boolean
   /** Whether this is the tab's own agent or, in the simulation, the node whose view is shown. */
   mine: boolean
@@ -69,8 +69,8 @@ export function isHall(status: Status | null): boolean {
 
 /** Says in a word or two whether a node is there. */
 export function stateText({ cut, online, standing }: RingNode): string {
-  if (cut) return t.now.state.cut
-  return standing ? t.now.standing[standing] : t.now.state[online ? 'online' : 'offline']
+  if (cut) return commonText.now.state.cut
+  return standing ? commonText.now.standing[standing] : commonText.now.state[online ? 'online' : 'offline']
 }
 
 /** Returns the simulated nodes in index order. */

@@ -1,13 +1,13 @@
 /** Selects the blocks for the block strip on the Live screen. */
 import type { BlockView, ChainView } from '#shared/views/chain'
-import { t } from '../../i18n/index.ts'
+import { commonText } from '../../i18n/index.ts'
 import type { NodeState } from '../../session/nodeState.svelte.ts'
 import { nameInClass } from '../../session/openClass.svelte.ts'
 
 /** Names a block's proposer. A light node knows its server some seconds before it learns any names. */
 export const proposerLabel = (view: Pick<NodeState, 'names' | 'servers'>, block: BlockView): string =>
   view.servers.has(block.proposer) && !view.names.has(block.proposer)
-    ? t.now.unnamedServer
+    ? commonText.now.unnamedServer
     : nameInClass(block.proposer, block.proposerName)
 
 /**

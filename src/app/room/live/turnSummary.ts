@@ -2,7 +2,7 @@
 import type { JudgedBlockView, Objection, StanceView } from '#shared/social/persuasion'
 import type { Hex } from '#shared/hex'
 import type { Status } from '#shared/views/status'
-import { t } from '../../i18n/index.ts'
+import { commonText } from '../../i18n/index.ts'
 import { goalText } from '../../i18n/room/goals.ts'
 import { persuasionText as text } from '../../i18n/social/persuasion.ts'
 import { GALLERY_HREF } from '../../session/navigation/routes.ts'
@@ -42,7 +42,7 @@ function criticGroups(critics: readonly StanceView[], maxGroups: number): Stance
 export function stanceLines(stances: readonly StanceView[], nameOf: (key: Hex) => string): StanceLine[] {
   const namesOf = (group: readonly StanceView[]): string => {
     const named = group.length > MAX_NAMES + 1 ? group.slice(0, MAX_NAMES) : group
-    return t.listed(
+    return commonText.listed(
       named.map(({ judge }) => nameOf(judge)),
       group.length - named.length
     )

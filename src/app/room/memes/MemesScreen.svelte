@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Route } from '../../session/navigation/routes.ts'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { memeText } from '../../i18n/social/memes.ts'
   import { GALLERY_HREF } from '../../session/navigation/routes.ts'
   import { HiddenMemes } from './gallery/hiddenMemes.svelte.ts'
@@ -23,7 +23,7 @@
   ])
 </script>
 
-<h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.memes}</h1>
+<h1 class="visually-hidden" tabindex="-1">{commonText.nav.tabs.memes}</h1>
 <div class="flow apart">
   <TabLinks label={memeText.tabs.label} places={tabs} />
   <a class="small" href="#/agent">{memeText.toAgent}</a>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { nodeText } from '../../i18n/node/node.ts'
   import { useApp } from '../../session/appContext.ts'
   import type { Transports } from '../../session/settings.svelte.ts'
@@ -48,7 +48,7 @@
     <p>{nodeText.restartNote}</p>
     <p><button class="button primary" type="button" onclick={restart}>{nodeText.restart}</button></p>
   {/if}
-  <p><a class="button" href="#/check">{t.checkConnection}</a></p>
+  <p><a class="button" href="#/check">{commonText.checkConnection}</a></p>
   {#if info}
     <h3>{nodeText.relays}</h3>
     <ul>

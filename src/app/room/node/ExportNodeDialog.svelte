@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
-  import { storageText as s } from '../../i18n/node/storage.ts'
+  import { commonText } from '../../i18n/index.ts'
+  import { storageText } from '../../i18n/node/storage.ts'
   import { useApp } from '../../session/appContext.ts'
   import { saveFile } from '../../ui/saveFile.ts'
   import Dialog from '../../ui/Dialog.svelte'
@@ -19,7 +19,7 @@
 
   async function save(event: SubmitEvent) {
     event.preventDefault()
-    error = withKey && passphrase !== repeatedPassphrase ? s.passphraseDiffers : ''
+    error = withKey && passphrase !== repeatedPassphrase ? storageText.passphraseDiffers : ''
     if (error !== '') return
     working = true
     const result = await session.tab.ask(api => api.exportNode(withKey, passphrase === '' ? null : passphrase))
@@ -29,19 +29,19 @@
       return
     }
     const { name = 'agent', finalHeight = 0 } = session.node.status ?? {}
-    saveFile(s.fileName(name, finalHeight), result.value, 'application/octet-stream')
-    announcer.announceNow(s.exported(result.value.length))
+    saveFile(storageText.fileName(name, finalHeight), result.value, 'application/octet-stream')
+    announcer.announceNow(storageText.exported(result.value.length))
     onclose()
   }
 </script>
 
-<Dialog title={s.exportTitle} {onclose}>
+<Dialog title={storageText.exportTitle} {onclose}>
   <form class="stack" onsubmit={save}>
-    <p>{s.exportNote}</p>
-    <label class="check"><input type="checkbox" bind:checked={withKey} /> {s.withKey}</label>
+    <p>{storageText.exportNote}</p>
+    <label class="check"><input type="checkbox" bind:checked={withKey} /> {storageText.withKey}</label>
     {#if withKey}
-      <p class="caution">{s.withKeyWarning}</p>
-      <label for="node-passphrase">{s.passphrase}</label>
+      <p class="caution">{storageText.withKeyWarning}</p>
+      <label for="node-passphrase">{storageText.passphrase}</label>
       <input
         id="node-passphrase"
         type="password"
@@ -50,11 +50,11 @@
         aria-describedby="node-passphrase-note"
       />
       <p id="node-passphrase-note" class="muted small">
-        {s.passphraseNote}
-        {session.tab.key.protection === 'passphrase' ? s.emptyKeepsPassphrase : s.emptyLeavesPlain}
+        {storageText.passphraseNote}
+        {session.tab.key.protection === 'passphrase' ? storageText.emptyKeepsPassphrase : storageText.emptyLeavesPlain}
       </p>
       {#if passphrase !== ''}
-        <label for="node-passphrase-again">{s.passphraseAgain}</label>
+        <label for="node-passphrase-again">{storageText.passphraseAgain}</label>
         <input
           id="node-passphrase-again"
           type="password"
@@ -66,8 +66,10 @@
     {/if}
     <p class="error" role="alert">{error}</p>
     <div class="actions">
-      <button class="button primary" type="submit" disabled={working}>{working ? s.exporting : s.exportDo}</button>
-      <button class="button" type="button" onclick={onclose}>{t.cancel}</button>
+      <button class="button primary" type="submit" disabled={working}>
+        {working ? storageText.exporting : storageText.exportDo}
+      </button>
+      <button class="button" type="button" onclick={onclose}>{commonText.cancel}</button>
     </div>
   </form>
 </Dialog>

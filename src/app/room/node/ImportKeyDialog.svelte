@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ImportedKey, KeyConflict } from '#shared/api'
   import { plainTextOf } from '#shared/text/fileText'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { nodeText } from '../../i18n/node/node.ts'
   import { storageText } from '../../i18n/node/storage.ts'
   import { importKey } from '../../session/node/importKey.ts'
@@ -100,7 +100,7 @@
         <button class="button primary" type="submit" disabled={working || text.trim() === ''}>
           {words.submit}
         </button>
-        <button class="button" type="button" onclick={onclose} disabled={working}>{t.cancel}</button>
+        <button class="button" type="button" onclick={onclose} disabled={working}>{commonText.cancel}</button>
       </div>
     </form>
   {/if}

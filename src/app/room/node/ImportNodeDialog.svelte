@@ -3,8 +3,8 @@
   import { BACKUP_NODE_START, backupNodeEnd } from '#shared/backupLayout'
   import { IMPORT_ROLLED_BACK } from '#shared/api'
   import type { ImportedNode, KeyConflict } from '#shared/api'
-  import { t } from '../../i18n/index.ts'
-  import { storageText as s } from '../../i18n/node/storage.ts'
+  import { commonText } from '../../i18n/index.ts'
+  import { storageText } from '../../i18n/node/storage.ts'
   import { useApp } from '../../session/appContext.ts'
   import { shortHash } from '../../i18n/format.ts'
   import { importNode, startImportedNode } from '../../session/node/replaceNode.ts'
@@ -58,11 +58,11 @@
     // The browser cannot read a file that was overwritten, or whose drive was removed, after the
     // user chose it.
     const node = await withoutHistory(file).catch(() => null)
-    error = node !== null && node.size > MAX_FILE_BYTES ? s.importTooLarge(MAX_FILE_BYTES) : ''
+    error = node !== null && node.size > MAX_FILE_BYTES ? storageText.importTooLarge(MAX_FILE_BYTES) : ''
     if (error !== '') return null
     const content = (await node?.arrayBuffer().catch(() => null)) ?? null
     if (content === null) {
-      error = s.importGone
+      error = storageText.importGone
       return null
     }
     working = true
@@ -72,22 +72,23 @@
     else if ('stored' in result) conflict = result
     else error = result.message
     // Rolling back restarts the node, which closes this dialog, so the error is also announced.
-    if (!result.ok && result.code === IMPORT_ROLLED_BACK) announcer.announceNow(s.importUndone(result.message))
+    if (!result.ok && result.code === IMPORT_ROLLED_BACK)
+      announcer.announceNow(storageText.importUndone(result.message))
     return result.ok ? result.value : null
   }
 </script>
 
-<Dialog title={s.importTitle} closable={!working && done === null} {onclose}>
+<Dialog title={storageText.importTitle} closable={!working && done === null} {onclose}>
   {#if done}
-    <p>{s.imported(done.finalHeight, shortHash(done.agentId, 12))}</p>
-    {#if done.isRestoredAuthority}<p>{s.importedAuthority}</p>{/if}
-    <button class="button primary" type="button" onclick={onclose}>{s.go}</button>
+    <p>{storageText.imported(done.finalHeight, shortHash(done.agentId, 12))}</p>
+    {#if done.isRestoredAuthority}<p>{storageText.importedAuthority}</p>{/if}
+    <button class="button primary" type="button" onclick={onclose}>{storageText.go}</button>
   {:else if conflict}
     <ReplaceKeyQuestion {conflict} isWorking={working} onreplace={replaceKey} oncancel={onclose} />
   {:else}
     <form class="stack" onsubmit={submit}>
-      <p>{s.importNote}</p>
-      <label for="node-file">{s.importFile}</label>
+      <p>{storageText.importNote}</p>
+      <label for="node-file">{storageText.importFile}</label>
       <input
         id="node-file"
         type="file"
@@ -95,14 +96,14 @@
         onclick={event => ((event.currentTarget.value = ''), (file = null))}
         onchange={event => (file = event.currentTarget.files?.[0] ?? null)}
       />
-      <label for="node-file-passphrase">{s.importPassphrase}</label>
+      <label for="node-file-passphrase">{storageText.importPassphrase}</label>
       <input id="node-file-passphrase" type="password" autocomplete="off" bind:value={passphrase} />
       <p class="error" role="alert">{error}</p>
       <div class="actions">
         <button class="button danger" type="submit" disabled={working || file === null}>
-          {working ? s.importing : s.importDo}
+          {working ? storageText.importing : storageText.importDo}
         </button>
-        <button class="button" type="button" onclick={onclose} disabled={working}>{t.cancel}</button>
+        <button class="button" type="button" onclick={onclose} disabled={working}>{commonText.cancel}</button>
       </div>
     </form>
   {/if}

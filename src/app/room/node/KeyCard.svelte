@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { keyLockText } from '../../i18n/node/keyLock.ts'
   import { nodeText } from '../../i18n/node/node.ts'
   import { useApp } from '../../session/appContext.ts'
@@ -34,7 +34,7 @@
     </div>
     <dl>
       {#if protection !== null}<Field name={keyLockText.field} value={keyLockText.state[protection]} />{/if}
-      <Field name={t.publicKey} value={status.publicKey} copy />
+      <Field name={commonText.publicKey} value={status.publicKey} copy />
     </dl>
   {/if}
 </section>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { NodeApi } from '#shared/api'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { nodeText } from '../../i18n/node/node.ts'
   import { useApp } from '../../session/appContext.ts'
   import { clockTime } from '../../i18n/format.ts'
@@ -51,7 +51,11 @@
     }
     bind:value={level}
   />
-  <CopyButton text={() => buildDiagnosticReport(session, clock)} what={t.start.reportName} label={t.start.report} />
+  <CopyButton
+    text={() => buildDiagnosticReport(session, clock)}
+    what={commonText.start.reportName}
+    label={commonText.start.report}
+  />
 </div>
 <!-- A region that scrolls must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->

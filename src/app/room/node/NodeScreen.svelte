@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { nodeText } from '../../i18n/node/node.ts'
   import { useApp } from '../../session/appContext.ts'
   import { storageText } from '../../i18n/node/storage.ts'
@@ -26,7 +26,7 @@
   const isFault = ({ what }: { what: string }) => what !== 'Server' || !session.settings.isInTestnet
 </script>
 
-<h1 class="visually-hidden" tabindex="-1">{t.nav.tabs.node}</h1>
+<h1 class="visually-hidden" tabindex="-1">{commonText.nav.tabs.node}</h1>
 {#if session.live && session.tab.isWatcher}
   <DisclosureList><ConnectionsCard /><DiagnosticsCard /></DisclosureList>
 {:else if session.live}

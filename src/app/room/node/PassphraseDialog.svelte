@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
-  import { keyLockText as k } from '../../i18n/node/keyLock.ts'
+  import { commonText } from '../../i18n/index.ts'
+  import { keyLockText } from '../../i18n/node/keyLock.ts'
   import { useApp } from '../../session/appContext.ts'
   import Dialog from '../../ui/Dialog.svelte'
 
@@ -21,22 +21,22 @@
     working = false
     error = result.ok ? '' : result.message
     if (!result.ok) return
-    announcer.announceNow(k.done[result.value])
+    announcer.announceNow(keyLockText.done[result.value])
     onclose()
   }
   function save(event: SubmitEvent) {
     event.preventDefault()
-    error = next === repeated ? '' : k.differs
+    error = next === repeated ? '' : keyLockText.differs
     if (error === '') void change(next)
   }
 </script>
 
-<Dialog title={isLocked ? k.title.change : k.title.protect} {onclose}>
+<Dialog title={isLocked ? keyLockText.title.change : keyLockText.title.protect} {onclose}>
   <form class="stack" onsubmit={save}>
-    <p>{k.why}</p>
-    <p class="caution">{k.lost}</p>
+    <p>{keyLockText.why}</p>
+    <p class="caution">{keyLockText.lost}</p>
     {#if isLocked}
-      <label for="key-current">{k.current}</label>
+      <label for="key-current">{keyLockText.current}</label>
       <input
         id="key-current"
         type="password"
@@ -46,7 +46,7 @@
         aria-describedby="key-lock-error"
       />
     {/if}
-    <label for="key-next">{k.next}</label>
+    <label for="key-next">{keyLockText.next}</label>
     <input
       id="key-next"
       type="password"
@@ -55,19 +55,21 @@
       required
       aria-describedby="key-next-note key-lock-error"
     />
-    <p id="key-next-note" class="muted small">{k.note}</p>
-    <label for="key-again">{k.again}</label>
+    <p id="key-next-note" class="muted small">{keyLockText.note}</p>
+    <label for="key-again">{keyLockText.again}</label>
     <input id="key-again" type="password" autocomplete="new-password" bind:value={repeated} required />
-    <p class="muted small">{k.residue}</p>
+    <p class="muted small">{keyLockText.residue}</p>
     <p id="key-lock-error" class="error" role="alert">{error}</p>
     <div class="actions">
-      <button class="button primary" type="submit" disabled={working}>{working ? k.saving : k.save}</button>
+      <button class="button primary" type="submit" disabled={working}>
+        {working ? keyLockText.saving : keyLockText.save}
+      </button>
       {#if isLocked}
         <button class="button danger" type="button" disabled={working || current === ''} onclick={() => change(null)}>
-          {k.open}
+          {keyLockText.open}
         </button>
       {/if}
-      <button class="button" type="button" onclick={onclose}>{t.cancel}</button>
+      <button class="button" type="button" onclick={onclose}>{commonText.cancel}</button>
     </div>
   </form>
 </Dialog>

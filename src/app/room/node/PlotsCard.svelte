@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { SpaceView, SpaceCommand } from '#shared/space'
-  import { spaceText as s } from '../../i18n/node/plots.ts'
+  import { spaceText } from '../../i18n/node/plots.ts'
   import { useApp } from '../../session/appContext.ts'
   import Bar from '../../ui/Bar.svelte'
   import Disclosure from '../../ui/Disclosure.svelte'
@@ -27,7 +27,7 @@
   async function sendCommand(command: SpaceCommand | null): Promise<void> {
     const result = await session.tab.ask(api => api.space(command))
     if (result.ok) view = result.value
-    else if (command !== null) announcer.announceNow(s.failed(result.message))
+    else if (command !== null) announcer.announceNow(spaceText.failed(result.message))
   }
   $effect(() => {
     void sendCommand(null)
@@ -40,49 +40,55 @@
   }
 </script>
 
-<Disclosure id="plots" title={s.heading} summary={view ? s.summary(view) : ''}>
+<Disclosure id="plots" title={spaceText.heading} summary={view ? spaceText.summary(view) : ''}>
   {#if view !== null}
-    <p>{s.lead(view)}</p>
-    {#if view.pool !== null}<p>{s.pool(view.pool)}</p>{/if}
-    {#if view.place === 'memory'}<p class="caution">{s.memory}</p>{/if}
-    {#if s.over(view) !== null}<p class="caution">{s.over(view)}</p>{/if}
-    {#each view.missing as leaves, i (i)}<p class="caution">{s.missing(leaves)}</p>{/each}
+    <p>{spaceText.lead(view)}</p>
+    {#if view.pool !== null}<p>{spaceText.pool(view.pool)}</p>{/if}
+    {#if view.place === 'memory'}<p class="caution">{spaceText.memory}</p>{/if}
+    {#if spaceText.over(view) !== null}<p class="caution">{spaceText.over(view)}</p>{/if}
+    {#each view.missing as leaves, i (i)}<p class="caution">{spaceText.missing(leaves)}</p>{/each}
     {#if view.plots.length === 0}
-      <p class="muted">{s.small}</p>
+      <p class="muted">{spaceText.small}</p>
     {:else}
-      <ul class="stack wide" aria-label={s.list}>
+      <ul class="stack wide" aria-label={spaceText.list}>
         {#each view.plots as plot (plot.name)}
           <li>
-            <p><strong>{s.name(plot)}</strong> <span class="muted state">{s.state(plot, next)}</span></p>
+            <p>
+              <strong>{spaceText.name(plot)}</strong> <span class="muted state">{spaceText.state(plot, next)}</span>
+            </p>
             {#if plot.state === 'making' || plot.state === 'waiting'}<Bar share={plot.made / plot.parts} />{/if}
             {#if plot.answerMs !== null && plot.computeMs !== null}
               <p class="muted small">
-                {s.worth(plot.answerMs, plot.computeMs)}
+                {spaceText.worth(plot.answerMs, plot.computeMs)}
               </p>
             {/if}
             {#if plot.record !== null}<p class="muted small">{plot.record}</p>{/if}
-            {#if plot.repairedParts > 0}<p class="muted small">{s.repaired(plot.repairedParts)}</p>{/if}
+            {#if plot.repairedParts > 0}<p class="muted small">{spaceText.repaired(plot.repairedParts)}</p>{/if}
             <div class="actions">
               {#if plot.state === 'making'}
                 <button class="button" type="button" onclick={() => sendCommand({ kind: 'pause' })}>
-                  {s.pause}
+                  {spaceText.pause}
                 </button>
               {/if}
               {#if plot.state === 'waiting'}
                 <button class="button" type="button" onclick={() => sendCommand({ kind: 'resume', plot: plot.name })}>
-                  {s.resume}
+                  {spaceText.resume}
                 </button>
               {/if}
               {#if plotToRemove === plot.name}
-                <button class="button danger" type="button" onclick={() => remove(plot.name)}>{s.removeSure}</button>
-                <button class="button" type="button" onclick={() => (plotToRemove = null)}>{s.keep}</button>
+                <button class="button danger" type="button" onclick={() => remove(plot.name)}>
+                  {spaceText.removeSure}
+                </button>
+                <button class="button" type="button" onclick={() => (plotToRemove = null)}>{spaceText.keep}</button>
               {:else}
                 {#if plot.state === 'whole'}
                   <button class="button" type="button" onclick={() => sendCommand({ kind: 'check', plot: plot.name })}>
-                    {s.check}
+                    {spaceText.check}
                   </button>
                 {/if}
-                <button class="button" type="button" onclick={() => (plotToRemove = plot.name)}>{s.remove}</button>
+                <button class="button" type="button" onclick={() => (plotToRemove = plot.name)}>
+                  {spaceText.remove}
+                </button>
               {/if}
             </div>
           </li>
@@ -90,27 +96,29 @@
       </ul>
       {#if view.challenges > 0}
         <p class="muted small">
-          {s.counts(view)}
-          {view.best.length > 0 ? s.best(view.best) : ''}
+          {spaceText.counts(view)}
+          {view.best.length > 0 ? spaceText.best(view.best) : ''}
         </p>
       {/if}
-      {#if view.cardTimes !== null}<p class="muted small">{s.card(view.cardTimes)}</p>{/if}
+      {#if view.cardTimes !== null}<p class="muted small">{spaceText.card(view.cardTimes)}</p>{/if}
     {/if}
     <div class="choices">
       <label>
-        {s.choose}<select bind:value={() => bytes, size => (chosenBytes = size)}>
-          {#each view.sizes as size (size)}<option value={size}>{s.size(size)}</option>{/each}
+        {spaceText.choose}<select bind:value={() => bytes, size => (chosenBytes = size)}>
+          {#each view.sizes as size (size)}<option value={size}>{spaceText.size(size)}</option>{/each}
         </select>
       </label>
       {#if view.cores > 1}
         {const { cores, threads } = $derived(view)}
         <label>
-          {s.threads}<select bind:value={() => threads, count => void sendCommand({ kind: 'threads', count })}>
-            {#each { length: cores }, i}<option value={i + 1}>{s.ofCores(i + 1, cores)}</option>{/each}
+          {spaceText.threads}<select bind:value={() => threads, count => void sendCommand({ kind: 'threads', count })}>
+            {#each { length: cores }, i}<option value={i + 1}>{spaceText.ofCores(i + 1, cores)}</option>{/each}
           </select>
         </label>
       {/if}
-      <button class="button" type="button" onclick={() => sendCommand({ kind: 'make', bytes })}>{s.make}</button>
+      <button class="button" type="button" onclick={() => sendCommand({ kind: 'make', bytes })}>
+        {spaceText.make}
+      </button>
     </div>
   {/if}
 </Disclosure>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { KeyConflict } from '#shared/api'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { nodeText } from '../../i18n/node/node.ts'
   import { useApp } from '../../session/appContext.ts'
   import { saveFile } from '../../ui/saveFile.ts'
@@ -29,5 +29,5 @@
     {text.save(name)}
   </button>
   <button class="button danger" type="button" onclick={onreplace} disabled={isWorking}>{text.confirm}</button>
-  <button class="button" type="button" onclick={oncancel} disabled={isWorking}>{t.cancel}</button>
+  <button class="button" type="button" onclick={oncancel} disabled={isWorking}>{commonText.cancel}</button>
 </div>

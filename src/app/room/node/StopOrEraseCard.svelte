@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { nodeText } from '../../i18n/node/node.ts'
   import { useApp } from '../../session/appContext.ts'
   import { eraseAgent } from '../../session/node/replaceNode.ts'
@@ -51,7 +51,7 @@
     <div class="actions">
       <button class="button" type="button" onclick={() => saveKey(app)}>{nodeText.eraseKeep}</button>
       <button class="button danger" type="button" onclick={erase}>{nodeText.eraseDo}</button>
-      <button class="button" type="button" onclick={() => (isConfirmingErase = false)}>{t.cancel}</button>
+      <button class="button" type="button" onclick={() => (isConfirmingErase = false)}>{commonText.cancel}</button>
     </div>
   </Dialog>
 {/if}

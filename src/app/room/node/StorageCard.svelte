@@ -1,6 +1,6 @@
 <script lang="ts">
   import { nodeText } from '../../i18n/node/node.ts'
-  import { storageText as s } from '../../i18n/node/storage.ts'
+  import { storageText } from '../../i18n/node/storage.ts'
   import { useApp } from '../../session/appContext.ts'
   import { shortHash } from '../../i18n/format.ts'
   import Bar from '../../ui/Bar.svelte'
@@ -34,13 +34,15 @@
 
   async function requestPersistence() {
     granted = await navigator.storage.persist().catch(() => false)
-    announcer.announceNow(granted ? s.persistGranted : s.persistDenied)
+    announcer.announceNow(granted ? storageText.persistGranted : storageText.persistDenied)
   }
   async function prune() {
     pruning = true
     const result = await session.tab.ask(api => api.prune())
     pruning = false
-    announcer.announceNow(result.ok ? s.pruned(result.value) : nodeText.failed(s.pruneFailed, result.message))
+    announcer.announceNow(
+      result.ok ? storageText.pruned(result.value) : nodeText.failed(storageText.pruneFailed, result.message)
+    )
   }
 </script>
 
@@ -52,58 +54,71 @@
   }
 >
   {#if storage}
-    <p>{s.kinds[storage.kind]} <span class="muted">{s.blocks(storage.blocks, storage.lowestBlock)}</span></p>
+    <p>
+      {storageText.kinds[storage.kind]}
+      <span class="muted">{storageText.blocks(storage.blocks, storage.lowestBlock)}</span>
+    </p>
     {#if storage.usedBytes !== null && storage.budgetBytes !== null}
       {const share = $derived(storage.usedBytes / storage.budgetBytes)}
       <Bar
         {share}
         tone={share > 1 ? 'warn' : 'accent'}
         role="img"
-        aria-label={s.bar(storage.usedBytes, storage.budgetBytes)}
+        aria-label={storageText.bar(storage.usedBytes, storage.budgetBytes)}
       />
     {/if}
     <dl>
       <Field
-        name={s.used}
-        value={storage.usedBytes === null ? s.unknown : s.usedValue(storage.usedBytes, storage.quotaBytes)}
+        name={storageText.used}
+        value={
+          storage.usedBytes === null
+            ? storageText.unknown
+            : storageText.usedValue(storage.usedBytes, storage.quotaBytes)
+        }
       />
-      <Field name={s.budget} value={storage.budgetBytes === null ? s.noBudget : s.budgetValue(storage.budgetBytes)} />
+      <Field
+        name={storageText.budget}
+        value={storage.budgetBytes === null ? storageText.noBudget : storageText.budgetValue(storage.budgetBytes)}
+      />
       {#if storage.kind === 'indexeddb'}
-        <Field name={s.persistent} value={persisted ? s.persisted : s.notPersisted} />
+        <Field name={storageText.persistent} value={persisted ? storageText.persisted : storageText.notPersisted} />
       {/if}
-      <Field name={s.cache} value={s.cacheValue(storage.cache.states, storage.cache.hits, storage.cache.misses)} />
+      <Field
+        name={storageText.cache}
+        value={storageText.cacheValue(storage.cache.states, storage.cache.hits, storage.cache.misses)}
+      />
     </dl>
-    <h3>{s.snapshots}</h3>
+    <h3>{storageText.snapshots}</h3>
     {#if storage.snapshots.length === 0}
-      <p class="muted">{s.noSnapshots(SNAPSHOT_INTERVAL_BLOCKS)}</p>
+      <p class="muted">{storageText.noSnapshots(SNAPSHOT_INTERVAL_BLOCKS)}</p>
     {:else}
-      <Table label={s.snapshots} columns={Object.values(s.columns)}>
+      <Table label={storageText.snapshots} columns={Object.values(storageText.columns)}>
         {#each storage.snapshots as snapshot (snapshot.hash)}
           <tr>
             <th scope="row"><a href="#/chain/block/{snapshot.height}">#{snapshot.height}</a></th>
             <td class="mono" translate="no" title={snapshot.stateRoot}>{shortHash(snapshot.stateRoot)}</td>
-            <td>{s.size(snapshot.bytes, snapshot.chunks)}</td>
-            <td>{s.taken(snapshot.at)}</td>
-            <td>{snapshot.certified ? s.certified : s.uncertified}</td>
+            <td>{storageText.size(snapshot.bytes, snapshot.chunks)}</td>
+            <td>{storageText.taken(snapshot.at)}</td>
+            <td>{snapshot.certified ? storageText.certified : storageText.uncertified}</td>
           </tr>
         {/each}
       </Table>
-      <p class="muted small">{s.snapshotsNote}</p>
+      <p class="muted small">{storageText.snapshotsNote}</p>
     {/if}
     <div class="actions">
       {#if storage.kind === 'indexeddb' && !persisted && canRequestPersistence}
         <button class="button" type="button" onclick={requestPersistence}>
-          {s.persist}
+          {storageText.persist}
         </button>
       {/if}
       <button class="button" type="button" onclick={prune} disabled={pruning || storage.snapshots.length === 0}>
-        {pruning ? s.pruning : s.prune}
+        {pruning ? storageText.pruning : storageText.prune}
       </button>
       <button class="button" type="button" onclick={() => (dialog = 'export')} aria-haspopup="dialog">
-        {s.exportNode}
+        {storageText.exportNode}
       </button>
       <button class="button" type="button" onclick={() => (dialog = 'import')} aria-haspopup="dialog">
-        {s.importNode}
+        {storageText.importNode}
       </button>
     </div>
   {/if}

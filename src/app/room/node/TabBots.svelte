@@ -1,7 +1,7 @@
 <script lang="ts">
   import { PRESETS, type PresetName } from '#agent/config/presets'
   import { messageOf } from '#shared/text/errorMessage'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { nodeText } from '../../i18n/node/node.ts'
   import { tabBotsText as text, testnetText } from '../../i18n/node/testnet.ts'
   import { useApp } from '../../session/appContext.ts'
@@ -48,7 +48,7 @@
               {node.phase === 'failed'
                 ? text.failed(node.failure)
                 : status
-                  ? `${t.statusBar.height(status.height)} · ${t.statusBar.final(status.finalHeight)}`
+                  ? `${commonText.statusBar.height(status.height)} · ${commonText.statusBar.final(status.finalHeight)}`
                   : ''}
             </span>
           </span>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import type { Submission } from './submission.svelte.ts'
   import SubmissionStatus from './SubmissionStatus.svelte'
 
@@ -19,6 +19,6 @@
 <SubmissionStatus {submission} />
 <p class="actions">
   <button class={['button', !submission.isAccepted && 'primary']} type="submit" {onclick}>
-    {submission.isAccepted ? t.close : label}
+    {submission.isAccepted ? commonText.close : label}
   </button>
 </p>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { useApp } from '../../session/appContext.ts'
   import type { Question } from '../../session/question.ts'
 
@@ -9,7 +9,7 @@
 </script>
 
 <button type="button" onclick={() => Object.assign(overlay, { question: about, open: 'why' })} aria-haspopup="dialog">
-  {t.why}
+  {commonText.why}
 </button>
 
 <style>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { BlockDetail } from '#shared/views/chain'
-  import { t } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { whyText } from '../../i18n/room/why.ts'
   import { useApp } from '../../session/appContext.ts'
   import { explainRanking } from '../../i18n/room/rankingExplanations.ts'
@@ -40,18 +40,20 @@
           <li class={{ yes: participant.done }}>
             <Avatar publicKey={participant.publicKey} size="34px" eyes={participant.here ? 'open' : 'closed'} />
             {#if session.live && participant.publicKey === session.view.status?.publicKey}
-              <span class="name truncate">{t.you}</span>
+              <span class="name truncate">{commonText.you}</span>
             {:else}
               <span class="name truncate" translate="no" dir="auto">{participant.name}</span>
             {/if}
-            {#if session.view.servers.has(participant.publicKey)}<span class="muted">{t.now.kind.server}</span>{/if}
+            {#if session.view.servers.has(participant.publicKey)}
+              <span class="muted">{commonText.now.kind.server}</span>
+            {/if}
             {#if participant.note}<span class="note">{participant.done ? '✓ ' : ''}{participant.note}</span>{/if}
           </li>
         {/each}
       </ul>
       {#if participants.length > MAX_AVATARS}
         <p class="muted small">
-          {t.now.others(participants.length - MAX_AVATARS)}
+          {commonText.now.others(participants.length - MAX_AVATARS)}
         </p>
       {/if}
     {/if}

@@ -2,7 +2,7 @@
   import { MAX_AGENT_FILE_BYTES } from '#shared/contest/contest'
   import { agentPartOf } from '#shared/contest/contestEntrants'
   import { plainTextOf } from '#shared/text/fileText'
-  import { t } from '#app/i18n'
+  import { commonText } from '#app/i18n'
   import { agentText } from '#app/i18n/agent/agent'
   import { useApp } from '#app/session/appContext'
   import { copyText } from '#app/ui/clipboard'
@@ -21,7 +21,7 @@
     const link = packAgent(editor.program).then(
       packed => `${location.origin}${location.pathname}#/agent/shared/${packed}`
     )
-    announcer.announceNow((await copyText(link)) ? t.copied(text.shareName) : t.copyFailed)
+    announcer.announceNow((await copyText(link)) ? commonText.copied(text.shareName) : commonText.copyFailed)
   }
 
   // Each file has its own button, because iOS saves only one file for a tap.
