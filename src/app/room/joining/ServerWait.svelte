@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { t as shellText } from '../../i18n/index.ts'
+  import { commonText } from '../../i18n/index.ts'
   import { serverWaitText } from '../../i18n/shell/serverWait.ts'
   import type { ServerProblem } from '../../session/bootstrap.ts'
   import { useApp } from '../../session/appContext.ts'
@@ -11,7 +11,7 @@
 
 <p role="status">{serverWaitText.cause[problem.cause](problem.address, problem.status)}</p>
 <div class="actions">
-  <a class="button" href="#/check">{shellText.checkConnection}</a>
+  <a class="button" href="#/check">{commonText.checkConnection}</a>
   <button class="button" type="button" onclick={() => session.tab.stop()}>{serverWaitText.cancel}</button>
   {#if problem.kind !== 'own' && session.settings.room === null}
     <button class="button" type="button" onclick={() => session.tab.serverWait.skip()}>
