@@ -20,6 +20,7 @@ import { openLevelStore } from '#platform/server/levelStore'
 import { programFile } from '#scripts/build/testPrograms'
 import { formatNumber, formatRatio } from './report.ts'
 import type { Report } from './report.ts'
+import { readMetrics } from './metrics.ts'
 
 /**
  * The number of real blocks in the chain. It is enough for a first state snapshot, so the server
@@ -51,37 +52,33 @@ const spawnServer = async (data: string, ...options: string[]) => {
       stdio: ['ignore', 'ignore', 'inherit']
     }
   )
-  const read = (path: string) => fetch(`http://127.0.0.1:${port}/${path}`)
+  const url = `http://127.0.0.1:${port}`
   const until = async (condition: (status: Status) => boolean) => {
     for (;;) {
-      const response = await read('api/status').catch(() => null)
+      const response = await fetch(`${url}/api/status`).catch(() => null)
       if (response?.ok === true && condition((await response.json()) as Status)) return
       if (child.exitCode !== null) throw new Error('The server exited unexpectedly.')
       await pause(POLL_INTERVAL_MS)
     }
   }
-  const metric = async () => {
-    const text = await (await read('metrics')).text()
-    return (name: string) => Number(new RegExp(`^${name} (\\S+)$`, 'm').exec(text)![1])
-  }
   const stop = async () => {
     child.kill('SIGTERM')
     await once(child, 'exit')
   }
-  return { until, metric, stop }
+  return { url, until, stop }
 }
 
 /** @returns the CPU use as a fraction of one core, and the peak memory in MB */
 async function measureIdle(data: string) {
-  const { until, metric, stop } = await spawnServer(data, '--family', 'midnight', '--block-interval', '2000')
+  const { url, until, stop } = await spawnServer(data, '--family', 'midnight', '--block-interval', '2000')
   await until(({ room }) => room.blockIntervalMs === 2000)
   await pause(SETTLING_MS)
-  const cpuSeconds = async () => (await metric())('process_cpu_seconds_total')
+  const cpuSeconds = async () => (await readMetrics(url))('process_cpu_seconds_total')
   const [before, at] = [await cpuSeconds(), performance.now()]
   let memory = 0
   while (performance.now() - at < MEASURED_MS) {
     await pause(MEMORY_SAMPLE_INTERVAL_MS)
-    memory = Math.max(memory, (await metric())('process_resident_memory_bytes') / 1e6)
+    memory = Math.max(memory, (await readMetrics(url))('process_resident_memory_bytes') / 1e6)
   }
   const share = ((await cpuSeconds()) - before) / ((performance.now() - at) / 1000)
   await stop()

@@ -26,6 +26,7 @@ import { formatDuration, formatNumber, formatRatio } from './report.ts'
 import type { Report, Row } from './report.ts'
 import { processesOf, threadTimes } from './threads.ts'
 import { Windows } from './windows.ts'
+import { readMetrics } from './metrics.ts'
 
 /** A hundred visitors a day for four years. */
 const DEFAULT_VISITORS = 146_000
@@ -60,8 +61,7 @@ async function megabytesOf(pid: number): Promise<number> {
 }
 
 async function bytesSentBy({ url }: RunningServer): Promise<number> {
-  const metrics = await (await fetch(`${url}/metrics`)).text()
-  return Number(/^quorumble_relay_sent_bytes_total (\S+)$/m.exec(metrics)![1])
+  return (await readMetrics(url))('quorumble_relay_sent_bytes_total')
 }
 
 async function openRoom(dataDir: string, visitors: number): Promise<Room> {

@@ -19,6 +19,7 @@ import {
   SETTLING_MS,
   startServer
 } from '../measuredRoom.ts'
+import { readMetrics } from '../metrics.ts'
 
 /** The numbers of nodes that the room grows to. The server is one of the full nodes. */
 export interface Stage {
@@ -91,8 +92,7 @@ async function sample() {
 }
 
 async function serverUsage() {
-  const metrics = await (await get('/metrics')).text()
-  const metric = (name: string): number => Number(new RegExp(`^${name} (\\S+)$`, 'm').exec(metrics)![1])
+  const metric = await readMetrics(SERVER_URL)
   return {
     cpuMs: 1000 * metric('process_cpu_seconds_total'),
     memoryBytes: metric('process_resident_memory_bytes'),

@@ -26,6 +26,7 @@ import type { Report, Row } from '../report.ts'
 import { OPTIONS, pastLesson } from '../tenfold/inputs.ts'
 import { listOf, timed, withFolder } from '../tenfold/job.ts'
 import type { Times } from '../tenfold/job.ts'
+import { readMetrics } from '../metrics.ts'
 
 const STUDENTS = 300
 const RUNS = Number(process.env['QUORUMBLE_ROLL_CALLS'] ?? 8)
@@ -83,8 +84,7 @@ async function joinAll({ post, teacher }: ClassApi, students: readonly Student[]
 
 /** The students share the machine with the server and take much of the time, which could hide a slower server. */
 async function cpuMsOf({ url }: RunningServer): Promise<number> {
-  const metrics = await (await fetch(`${url}/metrics`)).text()
-  return 1000 * Number(/^process_cpu_seconds_total (\S+)$/m.exec(metrics)![1])
+  return 1000 * (await readMetrics(url))('process_cpu_seconds_total')
 }
 
 async function teachUntilKilled(server: RunningServer, students: readonly Student[], plan: Plan): Promise<Times> {

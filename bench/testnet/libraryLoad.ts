@@ -37,13 +37,9 @@ async function withTestnet<T>(
 ): Promise<T> {
   await ensurePackageBuilt()
   const { startTestnet } = (await import(library.href)) as typeof Library
-  const net = await startTestnet({ accounts: ACCOUNTS })
-  try {
-    const accountAt = (n: number) => net.accounts[n % ACCOUNTS]!
-    return await work(n => net.transfer({ from: accountAt(n), to: accountAt(n + 1), amount: 1 }))
-  } finally {
-    await net.stop()
-  }
+  await using net = await startTestnet({ accounts: ACCOUNTS })
+  const accountAt = (n: number) => net.accounts[n % ACCOUNTS]!
+  return await work(n => net.transfer({ from: accountAt(n), to: accountAt(n + 1), amount: 1 }))
 }
 
 /** @returns a function that gives the wall time and the CPU time of all threads since this call */

@@ -18,6 +18,7 @@ import {
 import { DEFAULT_COMMITTEE_SIZE } from '#core/limits'
 import { median } from '../measure.ts'
 import type { VoterAnswers } from '#scripts/test/fixtures/voters'
+import { readMetrics } from '../metrics.ts'
 
 export interface RoomPlan {
   serverProgram: string
@@ -105,8 +106,7 @@ const ask = <K extends keyof VoterAnswers>(question: K, asked = hosts): Promise<
     })
   )
 async function cpuMs(): Promise<{ server: number; voters: number }> {
-  const metrics = await (await fetch(`${SERVER_URL}/metrics`)).text()
-  const server = 1000 * Number(/^process_cpu_seconds_total (\S+)$/m.exec(metrics)![1])
+  const server = 1000 * (await readMetrics(SERVER_URL))('process_cpu_seconds_total')
   return { server, voters: (await ask('cpuMs')).reduce((sum, ms) => sum + ms) }
 }
 

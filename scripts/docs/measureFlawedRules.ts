@@ -8,7 +8,6 @@
  *   change has invalidated a stored seed. `--family` selects the family to search with.
  */
 import { writeFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import type { FlawedRule } from '#sim/flawedRules/flawedRule'
 import { FLAWED_RULES } from '#sim/flawedRules/index'
@@ -30,7 +29,7 @@ const { values } = parseFlags({
 const MAX_SEARCH_SEED = 1000
 
 const platform = { fastVerify: createNodeFastVerifier(), fastSign: nodeFastSign }
-const pagePath = fileURLToPath(new URL('../../docs/reference/flawed-rules.md', import.meta.url))
+const pagePath = new URL('../../docs/reference/flawed-rules.md', import.meta.url)
 
 function measure(entry: FlawedRule, seeds: number): RuleResults {
   const failures = (sound: boolean): number =>

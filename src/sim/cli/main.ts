@@ -86,8 +86,8 @@ const platform = {
   trustOwn: options['trust-own'],
   vrf: options['real-vrf'] ? ECVRF : MODEL_VRF
 }
-const started = process.hrtime.bigint()
-const elapsedMs = (): number => Number(process.hrtime.bigint() - started) / 1e6
+const started = performance.now()
+const elapsedMs = (): number => performance.now() - started
 
 interface Attempt {
   simulation: Simulation
