@@ -1,7 +1,7 @@
 /**
  * Measures the virtual time from the start of a block's period to its finality, on a network with
  * 50 ms latency. A block from the first-ranked proposer needs at least three consecutive messages:
- * proposal, notarisation vote and finalisation vote. The reported ratio compares the measured time
+ * proposal, notarisation vote and commit vote. The reported ratio compares the measured time
  * with that minimum.
  */
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'

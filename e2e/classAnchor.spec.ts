@@ -10,7 +10,7 @@ import type { RunningServer, ServerOptions } from './support/server.ts'
 import { waitForResult } from './support/teacher.ts'
 import { scaleTimeout, waitFor } from './support/wait.ts'
 
-const NO_ANCHOR = 'This room pauses if more than about a third of its voters vanish at once.'
+const NO_ANCHOR = 'This room pauses if more than about a third of its validators vanish at once.'
 const ADVICE = '“New group…” opens an anchored room'
 
 async function serve(options: ServerOptions = {}): Promise<RunningServer> {

@@ -15,7 +15,7 @@ import { withoutServer } from './support/withoutServer.ts'
 
 /** The timeout for joining, registering and entering the validator set. */
 const VOTE_MS = 60_000
-/** The timeout for the practice nodes to leave, which they do a minute after the last visitor. */
+/** The timeout for the bots to leave, which they do a minute after the last visitor. */
 const LEAVE_MS = 100_000
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true }
 
@@ -67,7 +67,7 @@ it('gives a phone a vote, and keeps the room running after a crash, for the next
 
       const next = await takePart({})
       await keepsVoting(next)
-      // A program that stays connected is a validator too, but must not keep the practice nodes.
+      // A program that stays connected is a validator too, but must not keep the bots.
       const second = await startServer({ args: ['--join', server.url] })
       onTestFinished(() => second.stop())
       await waitFor(
@@ -121,7 +121,7 @@ it('brings the same bots back after a restart, a kill and an absence, and offers
     await dialog.getByRole('button', { name: 'Close' }).click()
   }
   await withReport(
-    'practice nodes and restarts',
+    'bots and restarts',
     () => [page],
     () => server.output(),
     async () => {
@@ -154,7 +154,7 @@ it('brings the same bots back after a restart, a kill and an absence, and offers
   )
 })
 
-it('runs the practice nodes in the tab on a static host, and after a reload restarts all but the stopped ones', () =>
+it('runs the bots in the tab on a static host, and after a reload restarts all but the stopped ones', () =>
   visit(
     'empty room without a server',
     async ({ url, context, pages }) => {

@@ -53,7 +53,7 @@ async function waitForSignatures({ server, tabs }: Room): Promise<void> {
   const other = tabs.find(tab => tab.engine !== slow[0])!
   const peerIds = [start, ...statuses].map(({ peerId }) => peerId)
   await other.run(ids => window.quorumble!.cut(ids), peerIds)
-  await waitFor(`a finalisation vote from ${slow[0]}`, readNewBlocks, engines => engines.length === 0, CONSENSUS_MS)
+  await waitFor(`a commit vote from ${slow[0]}`, readNewBlocks, engines => engines.length === 0, CONSENSUS_MS)
   await other.run(() => window.quorumble!.cut([]))
   await waitFor(
     `${other.engine} to catch up`,

@@ -3,7 +3,7 @@
  * and state record, as defined by the schemas.
  *
  * With `--write` it updates docs/reference/messages.md, docs/reference/limits.md, docs/reference/glossary.md
- * and the JSON file that the app displays, which also contains a real example of each entry. Run it
+ * and the JSON file that the page displays, which also contains a real example of each entry. Run it
  * after changing a schema, a limit or a term; a test fails until you do.
  */
 import { writeFileSync } from 'node:fs'

@@ -56,7 +56,7 @@ export interface Bootstrap {
   stateBytes?: number
   /** The STUN and TURN servers for direct links. Omitted unless the operator names some. */
   iceServers?: IceServer[]
-  /** True if the server can run practice nodes in this room, and otherwise omitted. */
+  /** True if the server can run bots in this room, and otherwise omitted. */
   practiceNodes?: boolean
 }
 

@@ -67,11 +67,11 @@ const CLASS_REFUSALS = ['cross-origin', 'unknown-host', 'bad-host']
 
 /** The path to which signed transactions are submitted. */
 const SUBMIT_PATH = '/api/transactions'
-const PRACTICE_PATH = '/api/practice-nodes'
+const BOTS_PATH = '/api/practice-nodes'
 export const CLASS_PATH = '/api/class'
 const CLASS_APPS_PATH = '/api/class/apps'
 /** The paths that accept POST requests. */
-export const POST_PATHS: readonly string[] = [SUBMIT_PATH, PRACTICE_PATH, CLASS_PATH, CLASS_APPS_PATH]
+export const POST_PATHS: readonly string[] = [SUBMIT_PATH, BOTS_PATH, CLASS_PATH, CLASS_APPS_PATH]
 
 export const ENDPOINTS: readonly Endpoint[] = [
   {
@@ -348,18 +348,18 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     summary: 'Get what a node needs to join',
     errors: { 400: ['bad-host'] },
     description:
-      'Returns what a page or another node needs to join: the network id, the genesis, and the relay address at the host that the client used. `iceServers` is present if the operator names [STUN or TURN servers](../guides/hosting.md#stun-and-turn), and `practiceNodes` if the server can run [practice nodes](../guides/hosting.md#practice-nodes).',
+      'Returns what a page or another node needs to join: the network id, the genesis, and the relay address at the host that the client used. `iceServers` is present if the operator names [STUN or TURN servers](../guides/hosting.md#stun-and-turn), and `practiceNodes` if the server can run [bots](../guides/hosting.md#bots).',
     example: '/api/bootstrap'
   },
   {
     id: 'addPracticeNodes',
     method: 'POST',
-    path: PRACTICE_PATH,
-    summary: 'Start the practice nodes',
+    path: BOTS_PATH,
+    summary: 'Start the bots',
     errors: { 409: ['practice-disabled', 'class-running', 'unsuitable-room', 'room-paused'] },
     description:
-      'Starts the server’s two [practice nodes](../guides/hosting.md#practice-nodes), so that a visitor in a small room can vote. The request has no body. It starts none if no other node is connected or the room has enough validators. Unless a browser is connected, they leave a minute after the last request.',
-    example: PRACTICE_PATH
+      'Starts the server’s two [bots](../guides/hosting.md#bots), so that a visitor in a small room can vote. The request has no body. It starts none if no other node is connected or the room has enough validators. Unless a browser is connected, they leave a minute after the last request.',
+    example: BOTS_PATH
   },
   {
     id: 'getClass',

@@ -40,7 +40,7 @@ export interface HttpApiInit {
   appCommands?: AppCommandRoute
   /** Returns the STUN and TURN servers, with current credentials. If omitted, there are none. */
   iceServers?: () => IceServer[]
-  /** If omitted or null, the server runs no practice nodes. */
+  /** If omitted or null, the server runs no bots. */
   practice?: () => ServerBots | null
 }
 

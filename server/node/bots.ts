@@ -1,5 +1,5 @@
 /**
- * Runs practice nodes for a visitor whose room is too small for its members to vote (R9).
+ * Runs bots for a visitor whose room is too small for its members to vote (R9).
  *
  * They run here and not in the visitor's tab. A tab with three of four votes could close without a
  * goodbye, and the server could then not recover the room (R14). This way the visitor holds one of
@@ -16,13 +16,13 @@ import type { ServerSimulatedNodes } from '../classroom/simulated/simulatedNodes
 import type { ServerNode } from './serverNode.ts'
 
 /**
- * The most practice nodes that a server runs. With the server and one visitor they make the
+ * The most bots that a server runs. With the server and one visitor they make the
  * smallest validator set.
  */
 const MAX_SERVER_BOTS = 2
-/** How long practice nodes stay after the last browser has gone, which covers a reload. */
+/** How long bots stay after the last browser has gone, which covers a reload. */
 export const BOT_LINGER_MS = 60_000
-/** How often the server checks whether the room still needs its practice nodes. */
+/** How often the server checks whether the room still needs its bots. */
 const WATCH_MS = 1000
 
 const refusal = (code: string, message: string): ApiFailure => ({ ok: false, code, message })
@@ -60,7 +60,7 @@ export class ServerBots {
     this.init = init
   }
 
-  /** Whether the room's rules and this server's recovery mode allow practice nodes. */
+  /** Whether the room's rules and this server's recovery mode allow bots. */
   get isAvailable(): boolean {
     return this.init.pool.obstacle === null
   }
@@ -117,7 +117,7 @@ export class ServerBots {
     return this.init.node.slices().peers.some(({ publicKey }) => publicKey !== null && !this.#isOwn(publicKey))
   }
 
-  /** Whether the other validators that are online would form a set without the practice nodes. */
+  /** Whether the other validators that are online would form a set without the bots. */
   #hasEnoughValidators(): boolean {
     const { agents, status } = this.init.node.slices()
     this.#agents.update(agents)

@@ -28,7 +28,7 @@ let areStudentsSociable = false
 
 const post = (message: FromThread): void => parentPort?.postMessage(message)
 
-/** A practice node is sociable by its name, and a recalled node only votes. */
+/** A bot is sociable by its name, and a recalled node only votes. */
 function applySociability({ kind, student }: Entry): void {
   if (kind !== 'practise') student?.node.agent.setSociable(kind === 'add' && areStudentsSociable)
 }

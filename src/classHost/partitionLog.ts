@@ -2,7 +2,7 @@
  * Records what the two halves of a partition do. The host's node votes in one of them if it is the room's
  * anchor, and is otherwise suspended.
  *
- * A block counts as final for a half only with verified finalisation votes from a quorum that needs
+ * A block counts as final for a half only with verified commit votes from a quorum that needs
  * nobody from the other half. Tentative blocks are unverified. They are shown if most of a half's voters
  * report them, and never affect the verdict.
  */
@@ -161,7 +161,7 @@ export class PartitionLog {
     if (side !== undefined) this.#addFinal(side, block)
   }
 
-  /** Returns null unless the proof is new and holds valid finalisation votes of a quorum. */
+  /** Returns null unless the proof is new and holds valid commit votes of a quorum. */
   #verify(sender: Hex, proof: NonNullable<StudentReport['proof']>): CertifiedBlock | null {
     const header = decodeHex(Header, proof.header)
     const certificate = decodeHex(Certificate, proof.certificate)

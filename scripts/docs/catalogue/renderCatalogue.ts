@@ -1,5 +1,5 @@
 /**
- * Renders the catalogue as docs/reference/messages.md and as the JSON file that the app displays.
+ * Renders the catalogue as docs/reference/messages.md and as the JSON file that the page displays.
  */
 import { CATALOGUE_GROUPS } from '#shared/chain/catalogue'
 import type { Catalogue, CatalogueEntry, CatalogueField, CatalogueGroup } from '#shared/chain/catalogue'
@@ -73,7 +73,7 @@ export function renderMessagesPage({ protocol, entries }: Catalogue): string {
   return `# Message and data formats
 
 This page lists the fields of every message, transaction, block and state record in protocol version ${protocol}. \`npm run catalogue -- --write\` generates it.
-The app shows them at \`#/learn/messages\`, with who sends each, its size, and a real example explained byte by byte.
+The page shows them at \`#/learn/messages\`, with who sends each, its size, and a real example explained byte by byte.
 
 ## Wire format
 
@@ -86,7 +86,7 @@ ${sections.join('\n')}`
 }
 
 /**
- * Adds placeholder text to an entry that cites no protocol rule, because the app always displays a
+ * Adds placeholder text to an entry that cites no protocol rule, because the page always displays a
  * label for an entry's rules.
  */
 const withRulePlaceholder = (entry: CatalogueEntry): CatalogueEntry =>

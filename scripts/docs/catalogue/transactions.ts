@@ -178,7 +178,7 @@ export const TRANSACTION_MEANINGS: Record<TransactionName, Meaning> = {
   },
   shares: {
     what: 'Submits shares, which are the entries of the sender’s plots that best answer a height’s challenge. They show how much space the sender stores.',
-    who: 'Every node, automatically and about once per height, in rooms where storage space selects the voters or proposers.',
+    who: 'Every node, automatically and about once per height, in rooms where storage space selects the validators or proposers.',
     rules: ['R9']
   },
   post: {
@@ -308,7 +308,7 @@ function evidenceTransactions(room: Room): Pick<Record<TransactionName, Transact
     voteFor(room.network, adversary, { height: honest.height, hashBytes: hash }, VOTE_FINALISE)
   const [one, other] = [honest.hashBytes, blockHash(networkId, header)].sort(compareBytes).map(finalise)
   const voteEvidence = room.sign(reporter, TX_VOTE_EVIDENCE, VoteEvidencePayload, { first: one!, second: other! })
-  assert(room.rejectionCode(voteEvidence) === null, 'two finalisation votes at the same height are valid evidence')
+  assert(room.rejectionCode(voteEvidence) === null, 'two commit votes at the same height are valid evidence')
   return { evidence, voteEvidence }
 }
 

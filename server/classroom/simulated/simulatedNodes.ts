@@ -1,6 +1,6 @@
 /**
  * Decides which simulated students run in the server's room, and connects them to the class. It
- * also runs the practice nodes, which are the same nodes without a class.
+ * also runs the bots, which are the same nodes without a class.
  */
 import { getRandomValues } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'

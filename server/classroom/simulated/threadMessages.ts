@@ -19,7 +19,7 @@ export type StudentUpdate = Pick<ClassUpdate, 'token' | 'signedCommand'> | null
 export type ToThread =
   /** Starts a new student, who joins the class. */
   | { kind: 'add'; publicKey: Hex; identity: Identity }
-  /** Starts a practice node, which votes until it is told to leave and joins no class. A stored one needs no identity. */
+  /** Starts a bot, which votes until it is told to leave and joins no class. A stored one needs no identity. */
   | { kind: 'practise'; publicKey: Hex; identity: Identity | null }
   /** Restarts a stored student, who votes until the room works again and then leaves. */
   | { kind: 'recall'; publicKey: Hex }

@@ -56,7 +56,7 @@ export interface ServerOptions {
   newNetwork: boolean
   /** The folder name of an archived room that should replace the current one. */
   reopen: string | null
-  /** Whether a visitor in a small room may start the server's practice nodes. */
+  /** Whether a visitor in a small room may start the server's bots. */
   practiceNodes: boolean
   /**
    * The block interval of a new room, or null for the protocol's default. An existing room keeps

@@ -49,7 +49,7 @@ export const SERVER_FLAGS = {
   'practice-nodes': {
     negated: true,
     env: 'QUORUMBLE_PRACTICE_NODES',
-    help: 'never run practice nodes; by default a visitor in a room of fewer than four can start two on this server'
+    help: 'never run bots; by default a visitor in a room of fewer than four can start two on this server'
   },
   join: {
     value: '<address>',

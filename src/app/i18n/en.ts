@@ -124,7 +124,7 @@ export const en = {
     signers: (signers: number, validators: number) => `${signers} of ${plural(validators, 'validator')}`,
     alone: { server: 'the server alone', authority: 'the authority alone' },
     needed: (quorum: number) => `${quorum} needed`,
-    kind: { server: 'the server', practice: 'bot' },
+    kind: { server: 'the server', bot: 'bot' },
     column: {
       node: 'Node',
       state: 'State',
@@ -154,7 +154,7 @@ export const en = {
     waits: (name: string | null, height: number) =>
       `${name === null ? 'Your' : `${isolate(name)}’s`} block #${height} is waiting for votes.`,
     heldBack: (loser: string | null, winner: string | null, height: number) =>
-      `Voters held back, so ${isolate(loser ?? 'you')} lost block #${height} to ${isolate(winner ?? 'you')}.`
+      `Validators held back, so ${isolate(loser ?? 'you')} lost block #${height} to ${isolate(winner ?? 'you')}.`
   },
   blockStatus: {
     tentative: 'tentative',

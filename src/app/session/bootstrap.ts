@@ -8,7 +8,7 @@ import { parseIceServers } from '#shared/iceServers'
 import type { DeclaredServer } from './declaredServer.ts'
 
 export type Bootstrap = Pick<StartOptions, 'networkId' | 'genesis' | 'relays' | 'iceServers' | 'rules'> & {
-  /** Whether the server can run practice nodes in its room. */
+  /** Whether the server can run bots in its room. */
   practiceNodes?: boolean | undefined
   /** The size of the room's state in bytes. */
   stateBytes?: number

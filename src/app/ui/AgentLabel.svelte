@@ -19,7 +19,7 @@
   {#if mine}
     <span class="tag you">{commonText.you}</span>
   {:else if session.view.isBot(publicKey)}
-    <span class="tag">{commonText.now.kind.practice}</span>
+    <span class="tag">{commonText.now.kind.bot}</span>
   {/if}
 </span>
 

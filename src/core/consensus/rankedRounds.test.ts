@@ -414,7 +414,7 @@ describe('ending a round (R4, R5)', () => {
     expect(restarted.node.storedVotes()).toEqual([])
   })
 
-  it('never votes to notarise a block after leaving the round or casting a finalisation vote in the round', () => {
+  it('never votes to notarise a block after leaving the round or casting a commit vote in the round', () => {
     const { node, r0, r1, certificate } = setUpRound()
     node.receive(r1)
     node.rounds.addCertificate(certificate(r1))

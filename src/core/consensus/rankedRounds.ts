@@ -164,7 +164,7 @@ export class RankedRounds extends KnownRounds {
 
   /**
    * The number of rounds that have ended but are not yet final. A lag of one is normal, because
-   * finalisation votes trail by one message delay.
+   * commit votes trail by one message delay.
    */
   get lag(): number {
     return this.#round - 1 - Math.max(this.tree.final.height, this.leak.height)

@@ -60,7 +60,7 @@ export function admitVote(rows: readonly VoteRow[], watermark: number, row: Vote
       if (old.kind === row.kind && old.parent === row.parent && old.hash !== row.hash)
         return { ok: false, code: 'proposed-another', existing: old }
     } else if (row.kind === 'notarise') {
-      // After a finalisation vote at this height, the validator may only repeat a notarisation vote
+      // After a commit vote at this height, the validator may only repeat a notarisation vote
       // that it has already cast (R5).
       if (old.kind === 'finalise' && !rows.some(r => r.kind === 'notarise' && r.hash === row.hash))
         return { ok: false, code: 'already-finalised', existing: old }

@@ -228,7 +228,7 @@ export function publishMeme(edit: StateEdit, creator: Uint8Array, payload: MemeP
   if (number % MAX_SKETCHES < sketches.length) sketches.set(number % MAX_SKETCHES, sketch)
   else sketches.push(sketch)
   const agent = edit.agent(creator)
-  assert(agent !== null, 'the creator of a meme must be registered')
+  assert(agent !== null, 'the author of a meme must be registered')
   const boost = activeAlliances(edit, agent).reduce((max, { offer }) => Math.max(max, offer.terms.memeBoost), 0)
   edit.update(creator, fameAfter(agent, score.quality, boost, height))
   for (const reference of references) recordReference(edit, creator, reference, height)
@@ -242,7 +242,7 @@ export function publishMeme(edit: StateEdit, creator: Uint8Array, payload: MemeP
 function recordReference(edit: StateEdit, creator: Uint8Array, reference: Uint8Array, height: number): void {
   const position = memePosition(edit, reference)
   const author = edit.positionOf(creator)
-  assert(author !== null, 'the creator of a meme must be registered')
+  assert(author !== null, 'the author of a meme must be registered')
   if (position === null || equalBytes(memeAt(edit, position).creator, creator)) return
   if (!areReactionsClosed(edit, position) && !hasReacted(edit, position, author))
     react(edit, creator, position, REACTION_REFERENCE, height)

@@ -53,7 +53,7 @@ export const meme: Rule<MemePayload> = {
     if (references.some(id => memePosition(state, id) === null))
       return reject('unknown-meme', 'a referenced meme is not on this chain')
     if (targets.some(target => equalBytes(target, transaction.sender)))
-      return reject('bad-meme', 'a meme cannot target its own creator')
+      return reject('bad-meme', 'a meme cannot target its own author')
     return targets.some(target => state.agent(target) === null)
       ? reject('unknown-member', 'a target is not registered')
       : null

@@ -58,7 +58,7 @@ export const voteEvidence: Rule<VoteEvidencePayload> = {
       first.kind !== VOTE_FINALISE
     )
       return reject('bad-evidence', 'the votes do not contradict each other')
-    // Require the block hashes of two finalisation votes in ascending order, so that each offence
+    // Require the block hashes of two commit votes in ascending order, so that each offence
     // has exactly one encoding.
     if (second.kind === VOTE_FINALISE && compareBytes(first.hash, second.hash) > 0)
       return reject('bad-evidence', 'the votes are out of order')

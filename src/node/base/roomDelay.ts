@@ -2,7 +2,7 @@
  * Estimates how long the room's messages take, from the time between the end of a round and its finalisation
  * certificate. That is one vote's trip from the slowest member of the fastest quorum.
  *
- * No proposer and no taste delays a finalisation vote, and the honest validators are a quorum by themselves. Byzantine
+ * No proposer and no taste delays a commit vote, and the honest validators are a quorum by themselves. Byzantine
  * validators can lengthen a sample only by splitting the honest votes, for which they need the turn to propose. The
  * median ignores such rounds unless they are the majority, and forgets them within a few blocks.
  */

@@ -80,7 +80,7 @@ export class Finality {
 
   /**
    * Stores the notarisation certificate that ended the round. The certificate must be written
-   * before this node's finalisation vote, which bars the node from notarising again at this height.
+   * before this node's commit vote, which bars the node from notarising again at this height.
    * Otherwise a crash could lose the certificate but keep the vote. If a Byzantine validator sent
    * one of the certificate's votes only to this node, no other node could rebuild the certificate,
    * and the chain could be stuck at this height permanently.

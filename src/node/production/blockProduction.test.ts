@@ -454,7 +454,7 @@ describe('votes', () => {
   const context = { networkId: network.networkId, finalHeight: () => 0, setAt: () => ANY_MEMBER, isAgent: () => true }
   const hash = new Uint8Array(32).fill(7)
 
-  it('accepts only notarise and finalise votes, because there is no vote against a block', () => {
+  it('accepts only notarisation and commit votes, because there is no vote against a block', () => {
     const open = (kind: number) => {
       const bytes = encodeMessage('vote', signVote(network.networkId, { kind, height: 1, hash }, alice!))
       return new Ingress(context).openGossip('x', 'vote', bytes, messageId(bytes), 0)

@@ -154,7 +154,7 @@ describe('StoreWriter', () => {
 
   const proof = { kind: 'notarise' as const, height: 2, hash: block(2).hash, bytes: new Uint8Array(3) }
 
-  it('R6: stores a finalise vote and its certificate in one transaction, including on a retry', async () => {
+  it('R6: stores a commit vote and its certificate in one transaction, including on a retry', async () => {
     const { store, writer, timers } = await setUpFailing('castVote', 'unavailable')
     writer.commit({ ...EMPTY_BATCH, certificates: [proof] })
     const cast = writer.castVote(row('finalise', 2), [])
@@ -165,7 +165,7 @@ describe('StoreWriter', () => {
     expect(await store.certificate('notarise', 2)).toEqual(proof)
   })
 
-  it('stores a certificate even if the finalise vote that follows it is rejected', async () => {
+  it('stores a certificate even if the commit vote that follows it is rejected', async () => {
     const { store, writer } = await setUpFailing('commit')
     await writer.castVote({ ...row('notarise', 2), hash: 'ff' }, [])
     writer.commit({ ...EMPTY_BATCH, certificates: [proof] })
@@ -173,7 +173,7 @@ describe('StoreWriter', () => {
     await vi.waitFor(async () => expect(await store.certificate('notarise', 2)).toEqual(proof))
   })
 
-  it('stores a certificate on its own if no finalise vote follows', async () => {
+  it('stores a certificate on its own if no commit vote follows', async () => {
     const { store, writer } = await setUpFailing('commit')
     writer.commit({ ...EMPTY_BATCH, certificates: [proof] })
     await vi.waitFor(async () => expect(await store.certificate('notarise', 2)).toEqual(proof))

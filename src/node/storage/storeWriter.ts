@@ -112,7 +112,7 @@ export class StoreWriter {
 
   /**
    * Queues a batch and starts writing immediately, so that it is stored before any later vote
-   * record. A batch with only certificates waits one microtask, so that the finalise vote that
+   * record. A batch with only certificates waits one microtask, so that the commit vote that
    * depends on them can store them in the same transaction.
    */
   commit(batch: CommitBatch): void {
@@ -172,7 +172,7 @@ export class StoreWriter {
   }
 
   /**
-   * Whether the queued batches must be written before this record. A finalise vote and a step of the
+   * Whether the queued batches must be written before this record. A commit vote and a step of the
    * fallback depend on a certificate. A notarisation may depend on a new final block, without which
    * the node would have waited for the fallback (R18). The record of an abstention may confirm a
    * checkpoint to the authority, or end the abstention because of one (R14).

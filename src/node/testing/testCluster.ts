@@ -151,7 +151,7 @@ export class TestCluster {
       store.certificates.some(({ kind, hash }) => kind === 'notarise' && hash === row.hash)
     assert(
       row.kind !== 'finalise' || isNotarised(),
-      'the notarisation certificate must be stored before the finalise vote'
+      'the notarisation certificate must be stored before the commit vote'
     )
     const outcome = store.castVote(row, blocks)
     this.give(node, { type: 'stored', row, outcome })

@@ -111,7 +111,9 @@ describe('the state of the anchor (R23)', () => {
       value: expect.not.objectContaining({ hasAnchorVote: expect.anything() })
     })
     const event = cluster.events[1]!.find(({ kind }) => kind === 'anchored')!
-    expect(new Narrator('owner').narrate(core, event, 0)).toMatch(/^The server has handed the room over to 4 voters/)
+    expect(new Narrator('owner').narrate(core, event, 0)).toMatch(
+      /^The server has handed the room over to 4 voting nodes/
+    )
   })
 
   it('is seated again when the server takes its seat back, which the feed says', () => {

@@ -183,7 +183,7 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
     case 'leaked':
       return {
         kind: 'warning',
-        text: `No block has become final for a long time, so the ${event.validators === 1 ? 'one voter still online continues' : `${event.validators} voters still online continue`} alone from #${event.height + 1}. If the others were only disconnected, there may now be two chains.`,
+        text: `No block has become final for a long time, so the ${event.validators === 1 ? 'one voting node still online continues' : `${event.validators} voting nodes still online continue`} alone from #${event.height + 1}. If the others were only disconnected, there may now be two chains.`,
         height: event.height
       }
     case 'registered':
@@ -243,12 +243,12 @@ function describeEvent(core: NodeCore, event: CoreEvent, audience: Audience): Fe
 
 function describeCheckpoint(core: NodeCore, event: Extract<CoreEvent, { kind: 'anchored' }>): FeedEntry {
   const { height, hash, validators } = event
-  const voters = validators === 1 ? 'one voter' : `${validators} voters`
+  const newSet = validators === 1 ? 'one voting node' : `${validators} voting nodes`
   if (event.isAnchorBack)
     return { kind: 'seat', text: `The server signs every final block again, after #${height}.`, height, hash }
   if (anchorState(core, core.now) === 'handed-over')
-    return { kind: 'seat', text: `The server has handed the room over to ${voters} at #${height}.`, height, hash }
-  return { kind: 'warning', text: `The room continues from a checkpoint at #${height}, with ${voters}.`, height, hash }
+    return { kind: 'seat', text: `The server has handed the room over to ${newSet} at #${height}.`, height, hash }
+  return { kind: 'warning', text: `The room continues from a checkpoint at #${height}, with ${newSet}.`, height, hash }
 }
 
 /**
@@ -291,7 +291,7 @@ const DISAPPROVAL_REASONS: Record<Exclude<Objection, 'other'>, string> = {
   drama: 'it has too little drama',
   whim: 'of a whim',
   equivocation: 'you were caught signing conflicting messages',
-  majority: 'most other voters disapprove too',
+  majority: 'most other validators disapprove too',
   record: 'you have no good record of using your turns',
   mood: 'they are in a bad mood',
   slight: 'you disapproved of one of their blocks',

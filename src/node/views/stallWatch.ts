@@ -45,12 +45,12 @@ function stallCause(core: NodeCore, height: number): string {
   if (peers.all().length === 0) return 'this node is not connected to any other'
   if (anchorState(core, core.now) === 'awaited') return 'finality waits for the server'
   const set = rounds.setAt(height)
-  if (set === null) return 'its voters are not decided yet'
+  if (set === null) return 'its validators are not decided yet'
   const ballots = [...(rounds.peek(height)?.notarise.values() ?? [])]
   let arrived = 0
   for (const [voter, weight] of set.weights) if (ballots.some(ballot => ballot.has(voter))) arrived += weight
   const needed = quorumWeight(set.total)
   return arrived < needed
     ? `this node has ${arrived} of the ${needed === 1 ? '1 vote' : `${needed} votes`} that a block needs`
-    : 'enough voters have voted, but they have not agreed on a block yet'
+    : 'enough validators have voted, but they have not agreed on a block yet'
 }

@@ -380,7 +380,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect((await store.load())?.votes).toEqual([row('notarise', 1)])
       })
 
-      it('stores the certificate that accompanies a finalise vote only if the vote is accepted', async () => {
+      it('stores the certificate that accompanies a commit vote only if the vote is accepted', async () => {
         const database = newDatabaseName()
         const store = await open(database)
         const proof = (height: number) => ({
@@ -412,10 +412,10 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it.each([
-        ['a second finalise vote', row('finalise', 4), row('finalise', 4, 1), 'already-finalised'],
-        ['a notarise vote after a finalise vote', row('finalise', 4), row('notarise', 4, 1), 'already-finalised'],
+        ['a second commit vote', row('finalise', 4), row('finalise', 4, 1), 'already-finalised'],
+        ['a notarise vote after a commit vote', row('finalise', 4), row('notarise', 4, 1), 'already-finalised'],
         [
-          'a finalise vote after notarising another block',
+          'a commit vote after notarising another block',
           row('notarise', 4),
           row('finalise', 4, 1),
           'notarised-another'
@@ -429,7 +429,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await again.castVote(second, [])).toEqual({ ok: false, code, existing: first })
       })
 
-      it('allows notarise votes for two blocks at one height, and a finalise vote at a height with only one notarise vote', async () => {
+      it('allows notarise votes for two blocks at one height, and a commit vote at a height with only one notarise vote', async () => {
         const store = await open(newDatabaseName())
         expect((await store.castVote(row('notarise', 4), [])).ok).toBe(true)
         expect((await store.castVote(row('notarise', 4, 1), [])).ok).toBe(true)

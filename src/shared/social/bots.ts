@@ -1,12 +1,12 @@
 /**
- * The bots that keep a visitor company in a small room, and make up the numbers there. The HTTP API
- * calls them practice nodes. This file alone says who they are and which names are theirs.
+ * The bots that keep a visitor company in a small room, and make up the numbers there.
+ * This file alone says who they are and which names are theirs.
  */
 import type { Personality, PersonalityType } from '#core/opinions/personalities'
 
 /** The response of `POST /api/practice-nodes`. */
 export interface PracticeNodesView {
-  /** The number of practice nodes that the server runs now, including those that are starting. */
+  /** The number of bots that the server runs now, including those that are starting. */
   running: number
 }
 

@@ -88,7 +88,7 @@ export class SigningHistory {
   }
 
   /**
-   * Returns the largest number of stored finalise votes for any single block at or above height
+   * Returns the largest number of stored commit votes for any single block at or above height
    * `since`.
    */
   maxFinalisers(since: number): number {

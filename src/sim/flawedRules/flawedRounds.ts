@@ -31,7 +31,7 @@ export class OnePhaseRounds extends RankedRounds {
     }
   }
 
-  /** The finalisation vote was already cast together with the notarisation vote. */
+  /** The commit vote was already cast together with the notarisation vote. */
   protected override mayFinalise(): boolean {
     return false
   }
@@ -45,7 +45,7 @@ export class SingleVoteRounds extends OnePhaseRounds {
   }
 }
 
-/** Returns one finalisation vote per voter at the record's height, keyed by voter. */
+/** Returns one commit vote per voter at the record's height, keyed by voter. */
 export function votersAt(record: RoundRecord): ReadonlyMap<string, Vote> {
   const voters = new Map<string, Vote>()
   for (const { votes } of record.finalise.values())
@@ -65,7 +65,7 @@ export function declareFinal(rounds: RankedRounds, record: RoundRecord, entry: B
 }
 
 /**
- * Returns the executed block with the most finalisation votes at the record's height, or null if
+ * Returns the executed block with the most commit votes at the record's height, or null if
  * none has been executed. The lower hash breaks ties.
  */
 export function leadingBlock(rounds: RankedRounds, record: RoundRecord): BlockEntry | null {

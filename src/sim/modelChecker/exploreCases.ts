@@ -122,7 +122,7 @@ export const EXPLORE_MUTANTS: readonly ExploreMutant[] = [
   },
   {
     name: 'certificates-forgotten',
-    breaks: 'R6: a finalise vote survives a crash, but the certificate that justifies it does not',
+    breaks: 'R6: a commit vote survives a crash, but the certificate that justifies it does not',
     finds: 'L1',
     options: { ...ONE_CRASH, rules: { losesCertificates: true } }
   }

@@ -66,7 +66,7 @@ export interface ReplicaRules {
   /** A crash loses all vote records. */
   forgetful?: boolean
   /**
-   * Makes the replica store a finalise vote without the certificate that ended the vote's round.
+   * Makes the replica store a commit vote without the certificate that ended the vote's round.
    */
   losesCertificates?: boolean
   taste?: (replica: number, proposer: number) => number

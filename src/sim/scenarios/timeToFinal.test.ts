@@ -10,7 +10,7 @@ import { SIM_EPOCH_MS, Simulation } from '../engine/simulation.ts'
 const LINK_MS = 50
 /**
  * The shortest possible time to finality, which is three message delays: one each for the
- * announcement, the notarisation votes and the finalisation votes.
+ * announcement, the notarisation votes and the commit votes.
  */
 const MIN_FINALITY_MS = 3 * LINK_MS
 const SLOT_MS = 1200

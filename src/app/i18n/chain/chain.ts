@@ -147,7 +147,7 @@ export const winText = {
   outvoted: (name: string | null, others: string) =>
     `${whose(name)} block won the vote, although ${others} ranked higher.`,
   heldBack: (name: string | null, others: string) =>
-    `${name === null ? 'You' : isolate(name)} took over: voters held back, so ${others} lost the turn.`,
+    `${name === null ? 'You' : isolate(name)} took over: validators held back, so ${others} lost the turn.`,
   skipped: {
     interval: (name: string) => `${isolate(name)} won: your agent’s block interval made it skip its turn.`,
     script: (name: string) => `${isolate(name)} won: your agent’s script made it skip its turn.`

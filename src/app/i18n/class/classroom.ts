@@ -36,7 +36,7 @@ const experiments: Readonly<
   },
   out: {
     name: 'Disconnect one',
-    about: 'One voter loses its connection',
+    about: 'One validator loses its connection',
     ask: 'One voting node is disconnected. Do blocks still become final?',
     options: ['Yes, the others carry on', 'Only after it is replaced', 'No, not until it returns'],
     now: 'One node is disconnected.',
@@ -52,7 +52,7 @@ const experiments: Readonly<
   },
   slow: {
     name: 'Slow one down',
-    about: 'Delay one voter’s messages',
+    about: 'Delay one validator’s messages',
     ask: 'One voting node’s messages are delayed. Who has to wait?',
     options: ['All nodes, for every block', 'No node has to wait', 'All nodes, when it is the slow node’s turn'],
     now: 'One node is slow.',
@@ -297,7 +297,7 @@ export const classText = {
   votesNow: (then: number, now: number) => `The room had ${plural(then, 'vote')} then, and has ${now} now.`,
   serverInSplit: {
     name: 'Server',
-    predicted: 'The server is one of the voters, and joins one half.',
+    predicted: 'The server is one of the validators, and joins one half.',
     planned: 'The server joins the bigger half, unless its vote makes the halves equal.',
     running: (half: string) => `No messages pass between the halves. The server votes in the ${half.toLowerCase()}.`,
     ended: (half: string) => `The votes of the ${half.toLowerCase()} include the server’s.`

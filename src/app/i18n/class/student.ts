@@ -94,7 +94,7 @@ export const studentText = {
   earlierResults: 'My earlier results',
   halves: (half: string, n: number, all: number) =>
     `You are in the ${half.toLowerCase()}, which has ${n} of ${all} votes.`,
-  serverHalf: { own: 'One of its voters is the server.', other: 'The server votes in the other half.' },
+  serverHalf: { own: 'One of its validators is the server.', other: 'The server votes in the other half.' },
   canMake: (needed: number, have: number) =>
     have >= needed
       ? 'Your half has a quorum, so it can finalise blocks.'

@@ -38,7 +38,7 @@ export const teacherText = {
       'Someone is trying many wrong codes, so students who type the code may have to wait. The QR code and the link work as usual.'
   },
   dismiss: 'Dismiss',
-  noAnchor: 'This room pauses if more than about a third of its voters vanish at once.',
+  noAnchor: 'This room pauses if more than about a third of its validators vanish at once.',
   nextIsAnchored: '“New group…” opens an anchored room, which this server can resume without them.',
   replay: {
     notice: (time: string) => `The projector shows the class as it was ${time}. The phones show the present.`,

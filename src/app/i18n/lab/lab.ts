@@ -71,7 +71,7 @@ export const labText = {
     split: 'split'
   },
   side: (voters: number, quorum: number) =>
-    voters >= quorum ? 'has a quorum' : `${plural(quorum - voters, 'voter')} short of a quorum`,
+    voters >= quorum ? 'has a quorum' : `${plural(quorum - voters, 'vote')} short of a quorum`,
 
   past: 'What happened',
   future: 'What happens next if you change nothing',

@@ -7,7 +7,10 @@ export const OWN_TERMS = [
   {
     title: 'Rooms and participants',
     terms: {
-      room: { term: 'Room', definition: 'One network and its chain, shared through a server or a link.' },
+      room: {
+        term: 'Room',
+        definition: 'One chain and the network of nodes that keeps it, shared through a server or a link.'
+      },
       testnet: {
         term: 'Testnet',
         definition: 'A network of real nodes that you start for yourself, in one browser or on one machine.'
@@ -32,6 +35,11 @@ export const OWN_TERMS = [
           'A node that stores neither blocks nor state, and never proposes or votes. It checks signatures and proofs, and relies on the validators for the rest. Outside a class, a phone starts as one.'
       },
       peer: { term: 'Peer', definition: 'Another node. A link is a connection to a peer.' },
+      server: {
+        term: 'Server',
+        definition:
+          'The program that serves the page and runs a node of its own. Relay, authority, anchor and host are roles that it can have.'
+      },
       relay: {
         term: 'Relay',
         definition:
@@ -42,6 +50,7 @@ export const OWN_TERMS = [
         definition:
           'An identity on the chain (a key, name and balance), together with the configuration or script that acts for it.'
       },
+      account: { term: 'Account', definition: 'An agent’s record in the state, with its balance, deposit and nonce.' },
       key: {
         term: 'Key',
         definition:
@@ -49,7 +58,7 @@ export const OWN_TERMS = [
       },
       bot: {
         term: 'Bot',
-        definition: 'An automatic participant. The HTTP API and the server’s flags call it a practice node.'
+        definition: 'A node without a user, which the server or a tab runs so that a small room has enough validators.'
       },
       registry: {
         term: 'Registry',
@@ -77,7 +86,7 @@ export const OWN_TERMS = [
       },
       seat: {
         term: 'Seat',
-        definition: 'A place among the validators. A room has 32 seats unless its founder chose another number.'
+        definition: 'A place among the validators. A room has 32 seats unless its creator chose another number.'
       },
       standby: {
         term: 'Standby',
@@ -108,7 +117,8 @@ export const OWN_TERMS = [
       },
       'byzantine-node': {
         term: 'Byzantine node',
-        definition: 'A node that breaks the rules. In the simulator’s code it is an adversary.'
+        definition:
+          'A node that breaks the rules. The lessons’ pictures label it a liar, and in the simulator’s code it is an adversary.'
       }
     }
   },
@@ -151,7 +161,7 @@ export const OWN_TERMS = [
       'commit-vote': {
         term: 'Commit vote',
         definition:
-          'A vote of the second phase, with which a validator states that it voted for no other block at this height, and never will. The protocol calls it a finalisation vote.'
+          'A vote of the second phase, with which a validator states that it voted for no other block at this height, and never will. A quorum of them is a finalisation certificate.'
       },
       final: {
         term: 'Final',
@@ -328,7 +338,8 @@ export const OWN_TERMS = [
       },
       application: {
         term: 'Application',
-        definition: 'A state that each reader computes from a channel’s messages, its actions, with the same function.'
+        definition:
+          'A state that each reader computes from a channel’s messages, its actions, with the same function. It is an app for short.'
       },
       launch: {
         term: 'Launch',
@@ -395,6 +406,15 @@ export const OWN_TERMS = [
         term: 'Class',
         definition:
           'A lesson in a room. The teacher directs it from the teacher’s screen, and students watch the projector view.'
+      },
+      host: {
+        term: 'Host',
+        definition:
+          'The server, or the teacher’s tab, that runs a class. A static host is a web server that only serves the page’s files.'
+      },
+      group: {
+        term: 'Group',
+        definition: 'The students who attend a series of lessons together. A room has one group at a time.'
       },
       experiment: {
         term: 'Experiment',

@@ -8,7 +8,7 @@ export const appText = {
   intro:
     'The chain puts everyone’s actions into one order, and every device applies the same rules to them. An application can send what you type into it to the outside, but gets nothing private from this page.',
   by: (author: string) => `By ${isolate(author)}`,
-  added: 'Added by the room’s host',
+  added: 'Added by the server’s operator',
   open: 'Open',
   tryIt: 'Try',
   download: 'Download',

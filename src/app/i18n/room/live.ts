@@ -16,12 +16,12 @@ export const liveText = {
   knocked: (name: string) => `${isolate(name)} is offline.`,
   about: {
     server: 'This node is the server. It runs the same protocol as your tab, and connects the browsers to each other.',
-    practice: 'This is a bot: a real node without a user, which keeps you company in a small room.'
+    bot: 'This is a bot: a real node without a user, which keeps you company in a small room.'
   },
   /** Actions in the dialog for another node. */
   ask: 'Propose an alliance',
   allied: 'You are allies.',
-  practiceFailed: (why: string) => `The bot could not start: ${why}`
+  botFailed: (why: string) => `The bot could not start: ${why}`
 } as const
 
 export const activityText = {

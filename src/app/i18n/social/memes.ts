@@ -27,7 +27,7 @@ export const memeText = {
     plain: (text: string) => `Text: “${isolate(text)}”.`,
     ascii: 'A picture made of characters.',
     plainGround: (colour: string) => `A plain ${colour} square`,
-    unknownTemplate: 'A template that this version of the app cannot display',
+    unknownTemplate: 'A template that this version of the page cannot display',
     scene: (name: string, scene: string) => `${name}: ${scene}`,
     strokes: (n: number) => plural(n, 'drawn line'),
     layer: {
@@ -121,7 +121,7 @@ export const memeText = {
     checking: 'Computing…'
   },
   earnings: {
-    worth: (fame: number, isMine: boolean) => `Worth ${fame} fame to ${isMine ? 'you' : 'its creator'},`,
+    worth: (fame: number, isMine: boolean) => `Worth ${fame} fame to ${isMine ? 'you' : 'its author'},`,
     because: (quality: number) => `for a quality of ${quality}.`,
     risk: 'A meme’s fame adds to influence, but reactions can take away more: trust counts as an average, which even a like or a love can lower.',
     note: 'An alliance can add a bonus. Fame stops at 300, and halves every 32 blocks.'

@@ -67,7 +67,7 @@ describe('explaining why a block won (R1)', () => {
       'Fern won: your agent’s block interval made it skip its turn.'
     )
     expect(sentence({ mine: true, hash: null, setback: 'script' })).toContain('script')
-    expect(sentence({ setback: 'opinions' })).toBe('Fern took over: voters held back, so Moth lost the turn.')
+    expect(sentence({ setback: 'opinions' })).toBe('Fern took over: validators held back, so Moth lost the turn.')
   })
 
   it('does not say that a proposer sent no block if its block arrived', () => {

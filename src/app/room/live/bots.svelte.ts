@@ -1,4 +1,4 @@
-/** Starts practice nodes on the server or, in a room without a server, in this tab. */
+/** Starts bots on the server or, in a room without a server, in this tab. */
 import { untrack } from 'svelte'
 import { botName, castMemberOf, type PracticeNodesView } from '#shared/social/bots'
 import type { Status } from '#shared/views/status'
@@ -27,7 +27,7 @@ export const botsRequest = $state<{ networkId: string; height: number | null; fa
   failure: null
 })
 
-/** Returns where practice nodes would run, or null if this tab should not add any. */
+/** Returns where bots would run, or null if this tab should not add any. */
 function botsHostOf({ node, tab, settings }: Session): BotsHost | null {
   const { status, peers, servers } = node
   if (status === null || isCutOff(peers) || settings.isInTestnet || openClass.board?.isOver === false) return null
@@ -36,7 +36,7 @@ function botsHostOf({ node, tab, settings }: Session): BotsHost | null {
   return botsHost({ status, ownNetwork: tab.ownNetwork, isServersRoom })
 }
 
-/** Returns what the Live screen offers or reports about practice nodes, if anything. */
+/** Returns what the Live screen offers or reports about bots, if anything. */
 export function companyOf(session: Session): { status: Status; host: BotsHost; step: CompanyStep } | null {
   const { status, agents } = session.node
   const host = botsHostOf(session)
@@ -110,7 +110,7 @@ async function startBots({ tab, backend }: Session, stored: StoredBots, bots: St
     if (options === null || options.networkId !== stored.networkId) break
     const added = await extras.add({ ...options, name: bot.name, place: bot.place })
     if (added === null) stored.release(bot.place)
-    else if (added.phase === 'failed') failure ??= liveText.practiceFailed(added.failure)
+    else if (added.phase === 'failed') failure ??= liveText.botFailed(added.failure)
     else if (added.place === bot.place && extras.list.includes(added)) {
       // A stored identity keeps its own name, whichever was asked for.
       const { name } = added.view.status!

@@ -55,7 +55,7 @@ it.each([
   ['another person’s room', {}, false, false, null],
   ['a room without recovery', { carriesOn: false }, false, true, null],
   ['a stake room', { membership: 'stake' }, false, true, null]
-])('chooses where practice nodes run in %s', (_, change, ownNetwork, isServersRoom, host) => {
+])('chooses where bots run in %s', (_, change, ownNetwork, isServersRoom, host) => {
   const room = { ...base.room, membership: 'open', carriesOn: true, authority: { mine: false }, ...change }
   expect(botsHost({ status: { ...base, room } as Status, ownNetwork, isServersRoom })).toBe(host)
 })

@@ -2,12 +2,12 @@
 import type { AgentView } from '#shared/views/agents'
 import type { Status } from '#shared/views/status'
 
-/** Where practice nodes run. They run beside the room's authority, which can recover the room. */
+/** Where bots run. They run beside the room's authority, which can recover the room. */
 export type BotsHost = 'server' | 'tab'
 
 export type CompanyStep =
   | { kind: 'offer' }
-  /** Replaces the offer if the server runs no practice nodes. The room lacks `missing` members. */
+  /** Replaces the offer if the server runs no bots. The room lacks `missing` members. */
   | { kind: 'invite'; missing: number }
   | { kind: 'joining'; members: number }
   /** `blocks` is the number of blocks until this node votes, or null if that is not known. */
@@ -28,7 +28,7 @@ interface HostFacts {
   isServersRoom: boolean
 }
 
-/** @returns null if practice nodes would get no vote, or could pause the room by leaving */
+/** @returns null if bots would get no vote, or could pause the room by leaving */
 export function botsHost({ status: { room }, ownNetwork, isServersRoom }: HostFacts): BotsHost | null {
   if (room.membership !== 'open') return null
   if (ownNetwork) return room.authority?.mine === true ? 'tab' : null
@@ -40,7 +40,7 @@ export const countMembers = (agents: readonly AgentView[]): number =>
   1 + agents.filter(agent => !agent.mine && agent.online && agent.status === 'active').length
 
 /**
- * @param requestedAt the height at which the user asked for practice nodes, or null
+ * @param requestedAt the height at which the user asked for bots, or null
  * @returns null if there is nothing to offer or report
  */
 export function companyStep(

@@ -19,11 +19,11 @@ it('remembers that a peer is a server after its connection has closed', async ()
   await expect.poll(() => [[...view.servers], view.peers]).toEqual([[server], []])
 })
 
-it('labels the server, the nodes of this tab and the server’s practice nodes', () => {
+it('labels the server, the nodes of this tab and the server’s bots', () => {
   const named = agents.map((agent, i) => (i === 3 ? { ...agent, name: 'Practice-1', isBot: true } : agent))
   const nodes = liveNodes(named, peers, status, { servers: new Set([server]), inTab: [agents[2]!.publicKey] })
   const kinds = named.map(({ publicKey }) => nodes.find(node => node.publicKey === publicKey)!.kind)
-  expect(kinds).toEqual(['server', null, 'practice', 'practice', null])
+  expect(kinds).toEqual(['server', null, 'bot', 'bot', null])
 })
 
 it('calls the server the server until its name is known', () => {

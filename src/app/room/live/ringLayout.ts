@@ -13,7 +13,7 @@ export interface RingNode {
   publicKey: Hex
   name: string
   /** What the node is, if no person runs it. */
-  kind: 'server' | 'practice' | null
+  kind: 'server' | 'bot' | null
   online: boolean
   /** Set if this tab cannot hear the node, and knows only what the chain says about it. */
   standing?: keyof typeof commonText.now.standing
@@ -107,7 +107,7 @@ export function liveNodes(
 ): RingNode[] {
   const kindOf = ({ publicKey, isBot, mine }: AgentView): RingNode['kind'] => {
     if (unattended.servers.has(publicKey)) return 'server'
-    return !mine && (unattended.inTab.includes(publicKey) || isBot === true) ? 'practice' : null
+    return !mine && (unattended.inTab.includes(publicKey) || isBot === true) ? 'bot' : null
   }
   const peerByKey = new Map(peers.filter(p => p.publicKey !== null).map(p => [p.publicKey!, p]))
   const isCrowded = agents.length > RING_CROWD_THRESHOLD
