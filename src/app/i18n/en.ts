@@ -154,7 +154,7 @@ export const en = {
     waits: (name: string | null, height: number) =>
       `${name === null ? 'Your' : `${isolate(name)}’s`} block #${height} is waiting for votes.`,
     heldBack: (loser: string | null, winner: string | null, height: number) =>
-      `Validators held back, so ${isolate(loser ?? 'you')} lost block #${height} to ${isolate(winner ?? 'you')}.`
+      `Nodes held back, so ${isolate(loser ?? 'you')} lost block #${height} to ${isolate(winner ?? 'you')}.`
   },
   blockStatus: {
     tentative: 'tentative',

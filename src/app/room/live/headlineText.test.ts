@@ -19,12 +19,12 @@ it('does not call a block the winner while it lacks a quorum', () => {
   expect(headline({ status: 'tentative' }, 'moth')).toBe('Your block #7 is waiting for votes.')
 })
 
-it('says who lost the turn because validators held back', () => {
+it('says who lost the turn because nodes held back', () => {
   const ranking = [{ proposer: 'fern', name: 'Fern', rank: 0, setback: 'opinions' as const }]
   expect(['fern', 'moth', 'me'].map(me => headline({}, me, ranking))).toEqual([
-    'Validators held back, so you lost block #7 to Moth.',
-    'Validators held back, so Fern lost block #7 to you.',
-    'Validators held back, so Fern lost block #7 to Moth.'
+    'Nodes held back, so you lost block #7 to Moth.',
+    'Nodes held back, so Fern lost block #7 to you.',
+    'Nodes held back, so Fern lost block #7 to Moth.'
   ])
 })
 
