@@ -70,10 +70,6 @@
     max-width: 48rem;
     margin-inline: auto;
   }
-  /* The status bar would describe the simulation, which this screen does not show. */
-  :global(body:has(.connection-check) .status.practice) {
-    visibility: hidden;
-  }
   [data-verdict='ok'] {
     --verdict: var(--good);
   }
