@@ -39,7 +39,7 @@ async function untilDrawn(page: Page, since: number): Promise<Timing> {
 }
 
 async function attackFrom(page: Page, seed: number): Promise<Timing> {
-  await page.getByLabel('Seed', { exact: true }).fill(String(seed))
+  await page.getByLabel('Random seed', { exact: true }).fill(String(seed))
   const since = await page.evaluate<number>('longestTaskMs = 0, performance.now()')
   await page.getByRole('button', { name: 'Attack', exact: true }).click()
   return untilDrawn(page, since)
