@@ -67,10 +67,10 @@ describe('importsFingerprint', () => {
     [true, { 'src/a.ts': `${IMPORTS}export * from './d'` }],
     [true, { 'src/a.ts': `${IMPORTS}void import(\n/* lazy */\n'./d')` }],
     [true, { 'src/orphan.ts': '' }],
-    [true, { 'config/dependency-cruiser.cjs': 'a new rule' }],
+    [true, { 'config/dependency-cruiser.ts': 'a new rule' }],
     [true, { 'node_modules/.package-lock.json': 'a new version' }]
   ])('changes (%s) after writing %j', (changes, files) => {
-    const folder = project({ 'src/a.ts': IMPORTS, 'config/dependency-cruiser.cjs': '' })
+    const folder = project({ 'src/a.ts': IMPORTS, 'config/dependency-cruiser.ts': '' })
     const before = importsFingerprint(folder)
     write(folder, files)
     expect(importsFingerprint(folder) !== before).toBe(changes)

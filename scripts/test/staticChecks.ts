@@ -66,7 +66,7 @@ const CHECKS: Record<string, (scope?: Scope) => string[][]> = {
     [
       ...toolCommand('dependency-cruiser', 'depcruise'),
       '--config',
-      'config/dependency-cruiser.cjs',
+      'config/dependency-cruiser.ts',
       ...SOURCE_FOLDERS.filter(folder => existsSync(join(root, folder)))
     ]
   ],

@@ -1,17 +1,12 @@
-/** Checks that the rules in config/dependency-cruiser.cjs allow and reject the intended imports. */
+/** Checks that the rules in config/dependency-cruiser.ts allow and reject the intended imports. */
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { cruise, type ICruiseOptions, type ICruiseResult, type IForbiddenRuleType } from 'dependency-cruiser'
+import { cruise, type ICruiseOptions, type ICruiseResult } from 'dependency-cruiser'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import rules from '../../../config/dependency-cruiser.ts'
 import { portableRelative } from '../../build/portablePath.ts'
-
-const rules = createRequire(import.meta.url)('../../../config/dependency-cruiser.cjs') as {
-  forbidden: IForbiddenRuleType[]
-  options: ICruiseOptions
-}
 
 /** Packages that the cases import. The test creates a stub for each. */
 const PACKAGES = [
@@ -265,9 +260,6 @@ const ALLOWED_IN_PAGE = [
     'encoding/bytes',
     'encoding/pastedText',
     'limits',
-    'classroom/hall',
-    'classroom/halves',
-    'classroom/readiness',
     'names',
     'result',
     'memeFormat/memeText',

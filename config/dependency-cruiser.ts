@@ -3,6 +3,7 @@
  * import, and any other import is an error. Type-only imports disappear in the build, so a layer
  * can be restricted to another layer's types with `dependencyTypesNot`.
  */
+import type { IConfiguration, IForbiddenRuleType as Rule } from 'dependency-cruiser'
 
 /** Tests are never bundled, so they may import whatever they test. */
 const TESTS = '[.]test[.]ts$|/lessons/testing/'
@@ -10,7 +11,7 @@ const TESTS = '[.]test[.]ts$|/lessons/testing/'
 const SIM_DRIVERS =
   '^src/sim/(cli/main|cli/fuzz|testing/(countedRoom|defaultRoom|userRoom|randomRecoveries|recoverySchedules))[.]ts$'
 
-const npm = (/** @type {string[]} */ ...names) => names.map(name => `^node_modules/${name}`)
+const npm = (...names: string[]) => names.map(name => `^node_modules/${name}`)
 /**
  * Hashing, signature and codec libraries. The codec library needs `buffer`, either as the npm
  * package or as Node's built-in module.
@@ -186,44 +187,46 @@ const APP_FOLDERS = [
 /**
  * Builds the rules that keep the folders under `root` in order, so that no two of them can import
  * each other, even for types. A folder does not include its subfolders, which are listed separately.
- * @param {string} root
- * @param {string[]} folders from the lowest to the highest
+ * @param folders from the lowest to the highest
  */
-const folderOrder = (root, folders) => {
+function folderOrder(root: string, folders: string[]): Rule[] {
   const paths = folders.map(folder => (folder === '.' ? root : `${root}/${folder}`))
   const filesIn = paths.map(path => `^${path}/[^/]+$`)
   return [
-    ...paths.map((path, index) => ({
+    ...paths.map((path, index): Rule => ({
       name: 'folder-order',
       severity: 'error',
-      comment: `${path} may import only the folders of ${root} that are listed before it in config/dependency-cruiser.cjs. Move what they share into the lower folder.`,
+      comment: `${path} may import only the folders of ${root} that are listed before it in config/dependency-cruiser.ts. Move what they share into the lower folder.`,
       from: { path: filesIn[index], pathNot: TESTS },
       to: { path: `^${root}/`, pathNot: filesIn.slice(0, index + 1) }
     })),
     {
       name: 'folder-not-in-order',
       severity: 'error',
-      comment: `Add this folder to the order of ${root} in config/dependency-cruiser.cjs.`,
+      comment: `Add this folder to the order of ${root} in config/dependency-cruiser.ts.`,
       from: { path: `^${root}/`, pathNot: [TESTS, ...filesIn] },
       to: {}
     }
   ]
 }
 
-/**
- * Builds the rules for one layer. The layer may import `to` (values and types), `types` (types
- * only) and, if `node` is set, Node's built-in modules.
- * @param {string} name
- * @param {string} comment
- * @param {{path: string, pathNot?: string[]}} from
- * @param {{to: string[], types?: string[], node?: boolean}} allowed
- */
-const layer = (name, comment, from, { to, types = [], node = false }) => {
+/** What a layer may import. */
+interface Allowed {
+  /** Both values and types. */
+  to: string[]
+  /** Only types. */
+  types?: string[]
+  /** Node's built-in modules. */
+  node?: boolean
+}
+
+function layer(name: string, comment: string, from: { path: string; pathNot?: string[] }, allowed: Allowed): Rule[] {
+  const { to, types = [], node = false } = allowed
   const source = { path: from.path, pathNot: [TESTS, ...(from.pathNot ?? [])] }
-  const nodeToo = node ? { dependencyTypesNot: ['core'] } : {}
-  const only = { name, severity: 'error', comment, from: source, to: { pathNot: [...to, ...types], ...nodeToo } }
+  const nodeToo = node ? { dependencyTypesNot: ['core' as const] } : {}
+  const only: Rule = { name, severity: 'error', comment, from: source, to: { pathNot: [...to, ...types], ...nodeToo } }
   if (types.length === 0) return [only]
-  const typesOnly = {
+  const typesOnly: Rule = {
     name: `${name}-types-only`,
     severity: 'error',
     comment,
@@ -233,8 +236,7 @@ const layer = (name, comment, from, { to, types = [], node = false }) => {
   return [only, typesOnly]
 }
 
-/** @type {import('dependency-cruiser').IConfiguration} */
-module.exports = {
+export default {
   forbidden: [
     ...layer(
       'core',
@@ -526,7 +528,15 @@ module.exports = {
       comment: 'This file has no imports and no importers. Delete it, or list it as an entry point in this rule.',
       from: {
         orphan: true,
-        pathNot: [TESTS, '[.]d[.]ts$', '^[^/]+$', '/testing/cheats/', '/realIndexedDb[.]ts$', '/webkitWindow[.]js$']
+        pathNot: [
+          TESTS,
+          '[.]d[.]ts$',
+          '^[^/]+$',
+          '/testing/cheats/',
+          '/realIndexedDb[.]ts$',
+          '/webkitWindow[.]js$',
+          '/synchronousLintRule[.]ts$'
+        ]
       },
       to: {}
     },
@@ -564,4 +574,4 @@ module.exports = {
       mainFields: ['module', 'main', 'types']
     }
   }
-}
+} satisfies IConfiguration
