@@ -2,9 +2,8 @@ import { globSync, readFileSync } from 'node:fs'
 import { defineConfig } from 'vitest/config'
 import type { ProjectConfig } from 'vitest/node'
 import { svelte } from '@sveltejs/vite-plugin-svelte'
-import { ByDuration } from './scripts/test/byDuration.ts'
+import { BROWSER_TEST_OPTIONS, BUILD_FIRST, PARALLEL_BROWSER_TESTS } from './scripts/test/browserOptions.ts'
 import { TEST_ENVIRONMENT } from './scripts/test/testEnvironment.ts'
-import { skippedFiles } from './scripts/test/testPlan.ts'
 import { scaledTimeout } from './scripts/test/timeouts.ts'
 import { WORKERS } from './scripts/test/workers.ts'
 
@@ -45,53 +44,56 @@ const WITHOUT_WEB_STORAGE = '--no-experimental-webstorage'
 /** `npm run test:windows` sets the variable. */
 const WINE_SETUP = process.env.QUORUMBLE_WINE ? ['scripts/platforms/skipUnderWine.ts'] : []
 
-/** A project with its own `exclude` would ignore `--exclude`, which `npm run test:all` uses. */
-const without = (patterns: readonly string[]): string[] => patterns.map(pattern => `!${pattern}`)
-const SKIPPED = without(skippedFiles('unit'))
+/** This test runs both ends of 512 connections. On a shared core, their pings delay a handshake past the relay's timeout. */
+const ALONE_TESTS = ['server/**/relayCapacity.test.ts']
 
-const project = (name: string, include: string[], options: ProjectConfig = {}) => ({
+const without = (patterns: readonly string[]): string[] => patterns.map(pattern => `!${pattern}`)
+
+const unitProject = (name: string, include: string[], options: ProjectConfig = {}) => ({
   extends: true as const,
   test: {
     name,
-    include: [...include, ...SKIPPED],
+    include,
     isolate: false,
+    maxWorkers: WORKERS,
+    // A simulation allocates mostly short-lived objects, so a large young generation means fewer collections.
+    execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=64', WITHOUT_WEB_STORAGE],
+    setupFiles: ['scripts/test/fixedSeed.ts', ...WINE_SETUP],
     testTimeout: scaledTimeout(TEST_TIMEOUT_MS),
+    hookTimeout: scaledTimeout(TEST_TIMEOUT_MS),
     ...options
   }
 })
 
-/**
- * Runs the unit, property, vector and contract tests, which need neither a browser nor a separate
- * server process.
- */
+/** Runs the unit tests, and then the specs, which use the built page and the real server in Chromium. */
 export default defineConfig({
   plugins: [svelte()],
   test: {
-    environment: 'node',
     env: TEST_ENVIRONMENT,
-    pool: 'forks',
-    // A simulation allocates mostly short-lived objects, so a large young generation means fewer
-    // collections.
-    execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=64', WITHOUT_WEB_STORAGE],
-    maxWorkers: WORKERS.unit,
-    hookTimeout: scaledTimeout(TEST_TIMEOUT_MS),
-    setupFiles: ['scripts/test/fixedSeed.ts', ...WINE_SETUP],
-    tags: [
-      { name: 'slow', description: 'Left out of `npm test`; runs in `npm run test:all`.' },
-      { name: 'costly', description: 'Left out of `npm test`; runs in `npm test -- --thorough`.' }
-    ],
-    sequence: { sequencer: ByDuration },
-    retry: 0,
+    tags: [{ name: 'slow', description: 'Left out of `npm test`; runs in `npm run test:all`.' }],
+    reporters: [process.stdout.isTTY ? 'default' : 'minimal', './scripts/test/reporter.ts'],
     allowOnly: false,
-    passWithNoTests: false,
     // Vitest runs the projects by name. The tests that wait for I/O come early, so that no core idles at the end.
     projects: [
-      project('pure', [...PURE_TESTS, ...without(ISOLATED_TESTS)], {
+      unitProject('pure', [...PURE_TESTS, ...without(ISOLATED_TESTS)], {
         testTimeout: scaledTimeout(PURE_TIMEOUT_MS),
         hookTimeout: scaledTimeout(PURE_TIMEOUT_MS)
       }),
-      project('io', [...IO_TESTS, ...without([...PURE_TESTS, ...ISOLATED_TESTS])]),
-      project('isolated', ISOLATED_TESTS, { isolate: true })
+      unitProject('io', [...IO_TESTS, ...without([...PURE_TESTS, ...ISOLATED_TESTS, ...ALONE_TESTS])]),
+      unitProject('isolated', ISOLATED_TESTS, { isolate: true }),
+      unitProject('alone', ALONE_TESTS, { sequence: { groupOrder: 1 } }),
+      {
+        test: {
+          ...BROWSER_TEST_OPTIONS,
+          name: 'e2e',
+          include: ['e2e/**/*.spec.ts'],
+          globalSetup: BUILD_FIRST,
+          // Files that run in the same process share one browser.
+          isolate: false,
+          maxWorkers: PARALLEL_BROWSER_TESTS,
+          sequence: { groupOrder: 2 }
+        }
+      }
     ]
   }
 })

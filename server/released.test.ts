@@ -1,6 +1,7 @@
 /**
  * Checks that the server and the miner can open the data of the releases since 9675733, and
  * still provide their HTTP interfaces.
+ * @module-tag slow
  */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'

@@ -1,6 +1,7 @@
 /**
  * Checks that runs recorded by earlier releases still replay. The expected final blocks are those
  * that the recorded servers stored and that the logs contain.
+ * @module-tag slow
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -40,7 +41,7 @@ function replay(dataFolder, contents) {
   return replayRecording(readOptions(['--data', dataFolder], {}), file)
 }
 
-describe('a server recording from release 9e61ab7', { tags: 'slow' }, () => {
+describe('a server recording from release 9e61ab7', () => {
   const keys = JSON.parse(firstRelease('recordings/keys.json'))
   const recording = name => brotliDecompressSync(firstRelease(`recordings/${name}.jsonl.br`)).toString()
 
@@ -121,7 +122,7 @@ describe('a server recording from release 9675733', () => {
     ['PowerShell has redirected it', Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 'utf16le'), /^380 steps/],
     ['it has no last line feed', text.trimEnd(), /^380 steps/],
     ['it ends within a line', text.slice(0, -10), /^379 steps .* The last line is cut short and was skipped\.$/]
-  ])('replays if %s', { tags: 'slow' }, async (_, contents, summary) => {
+  ])('replays if %s', async (_, contents, summary) => {
     expect(await replayVision(contents)).toMatch(summary)
   })
 
@@ -144,14 +145,14 @@ describe('a server recording from release 9675733', () => {
   })
 })
 
-it('a server recording from release de6050d3 reaches the recorded final block', { tags: 'slow' }, async () => {
+it('a server recording from release de6050d3 reaches the recorded final block', async () => {
   const data = join(RELEASE_DE6050D3.unpack('server/vision.tar.gz'), 'data')
   expect(await replay(data, RELEASE_DE6050D3.text('recording/vision-life.jsonl.gz'))).toContain(
     'Final block #13, 01371a220d288f0b30cfb61cd2b007d98634000f61292a2f3c78a1523186f2b0'
   )
 })
 
-describe('a server recording with a decision that this release would not take', { tags: 'slow' }, () => {
+describe('a server recording with a decision that this release would not take', () => {
   it.each([
     {
       decision: 'a crash-safe recovery',
@@ -212,7 +213,6 @@ it.each([
   ['6670d1e3', RELEASE_6670D1E3.text('sim/backed-lender.jsonl.gz'), 10, '#59 205d7a904383a537']
 ])(
   'a simulator log from release %s replays under its own rules, and the report says how far it agrees',
-  { tags: 'slow' },
   (_, text, rules, lastBlock) => {
     const log = new LogComparison(text.split('\n').values())
     const { scenario, plan } = log.run

@@ -30,7 +30,7 @@ jobs:
       fail-fast: false
       matrix:
         run:
-          - npm test -- --thorough
+          - npm test && npm run check
           - npm run test:browsers
           - npm run test:all -- --shard 1/8
           - npm run test:all -- --shard 2/8
@@ -46,11 +46,11 @@ jobs:
       # A test that lacks one of these fails instead of skipping.
       QUORUMBLE_REQUIRE: ${{ matrix.privileged && 'all' || 'coturn,promtool' }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/prepare-container
       - run: ${{ matrix.run }}
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: test-results-${{ strategy.job-index }}
           path: test-results/
@@ -71,8 +71,8 @@ jobs:
       # Outside the checkout, so that the package cannot find the development dependencies.
       PROJECT: ../a project
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version-file: .nvmrc
           cache: npm

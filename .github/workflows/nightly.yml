@@ -19,16 +19,20 @@ jobs:
     container:
       image: node:26-bookworm
       options: --init --shm-size=2g --privileged
-    # Twice the time that CONTRIBUTING gives, which is also the most that GitHub allows.
+    # The most that GitHub allows.
     timeout-minutes: 360
     env:
       QUORUMBLE_REQUIRE: all
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/prepare-container
       - run: npm run test:all
+      - if: ${{ !cancelled() }}
+        run: npm run test:browsers -- --all
+      - if: ${{ !cancelled() }}
+        run: npm run test:networks -- --all
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: test-results
           path: test-results/
@@ -52,8 +56,8 @@ jobs:
           - name: reference protocols
             run: npm run bench -- --only workbench --seed ${{ github.run_number }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version-file: .nvmrc
           cache: npm

@@ -7,7 +7,7 @@ import { ENGINES, type Engine } from './support/driver.ts'
 import { INSECURE_HOST, startProxy } from './support/proxy.ts'
 import { allowPageError } from '../support/pageErrors.ts'
 
-/** `npm test -- --thorough` runs the same files on fake-indexeddb. */
+/** The unit tests run the same files on fake-indexeddb. */
 const CONTRACTS = [
   'src/library/browser/idbOutboxStore.test.ts',
   'src/library/outbox/outbox.test.ts',

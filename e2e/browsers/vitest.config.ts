@@ -1,18 +1,8 @@
-import { availableParallelism } from 'node:os'
-import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
-import { TEST_ENVIRONMENT } from '../../scripts/test/testEnvironment.ts'
+import { root } from '../../scripts/build/runCommand.ts'
+import { BROWSER_TEST_OPTIONS, BUILD_FIRST, PARALLEL_BROWSER_TESTS } from '../../scripts/test/browserOptions.ts'
 
-/**
- * The timeout of a whole test. Every wait has its own deadline and message, so this only ends a
- * test that hangs elsewhere.
- */
-const HANG_TIMEOUT_MS = 900_000
-
-/** While one suite waits for a block, another can use the CPU. More than two would starve each other. */
-const PARALLEL_SUITES = Math.min(2, availableParallelism())
-
-// The suites are not named `*.spec.ts`, because files with that name run with e2e/vitest.config.ts, in Chromium only.
+// The suites are not named `*.spec.ts`, because files with that name run in Chromium only.
 const suites = (names: string) => [`e2e/browsers/${names}.suite.ts`]
 /** These run three to six browsers, whose validators would starve beside another suite. */
 const ROOMS = '{student,classMatch,nextWeek,player,members}'
@@ -20,20 +10,9 @@ const STORAGE = 'storage'
 /** A whole lesson, the repeated journeys and the checks of a release take long, so they run only with `--all` or by name. */
 const LONG = '{phoneLesson,manners,installed,upgrade}'
 
-export const SUITE_OPTIONS = {
-  environment: 'node',
-  env: TEST_ENVIRONMENT,
-  setupFiles: 'e2e/support/failOnPageErrors.ts',
-  pool: 'forks',
-  testTimeout: HANG_TIMEOUT_MS,
-  hookTimeout: HANG_TIMEOUT_MS,
-  retry: 0,
-  allowOnly: false
-} as const
-
 /** The projects run one after another, in the order of `groupOrder`. */
 const project = (name: string, groupOrder: number, maxWorkers: number, include: string[], exclude: string[] = []) => ({
-  test: { ...SUITE_OPTIONS, name, maxWorkers, include, exclude, sequence: { groupOrder } }
+  test: { ...BROWSER_TEST_OPTIONS, name, maxWorkers, include, exclude, sequence: { groupOrder } }
 })
 
 /**
@@ -41,14 +20,14 @@ const project = (name: string, groupOrder: number, maxWorkers: number, include: 
  * real server.
  */
 export default defineConfig({
-  root: fileURLToPath(new URL('../..', import.meta.url)),
+  root,
   test: {
-    globalSetup: ['e2e/support/setup.ts'],
-    passWithNoTests: false,
+    globalSetup: BUILD_FIRST,
+    reporters: ['verbose', './scripts/test/reporter.ts'],
     projects: [
       // Within a group, Vitest starts the projects by name. The longest suite would leave a core idle if it came last.
-      project('indexeddb', 1, PARALLEL_SUITES, suites(STORAGE)),
-      project('single', 1, PARALLEL_SUITES, suites('*'), [ROOMS, STORAGE, LONG].flatMap(suites)),
+      project('indexeddb', 1, PARALLEL_BROWSER_TESTS, suites(STORAGE)),
+      project('single', 1, PARALLEL_BROWSER_TESTS, suites('*'), [ROOMS, STORAGE, LONG].flatMap(suites)),
       project('rooms', 2, 1, suites(ROOMS)),
       project('long', 3, 1, suites(LONG))
     ]

@@ -1,14 +1,15 @@
 import { defineConfig } from 'vitest/config'
-import browsers, { SUITE_OPTIONS } from '../browsers/vitest.config.ts'
+import { BROWSER_TEST_OPTIONS } from '../../scripts/test/browserOptions.ts'
+import browsers from '../browsers/vitest.config.ts'
 
 /** Runs the network suites, one at a time. Use `npm run test:networks`, which provides the namespaces. */
 export default defineConfig({
   root: browsers.root,
   test: {
-    ...SUITE_OPTIONS,
+    ...BROWSER_TEST_OPTIONS,
     globalSetup: browsers.test?.globalSetup,
+    reporters: browsers.test?.reporters,
     include: ['e2e/networks/*.suite.ts'],
-    fileParallelism: false,
-    passWithNoTests: false
+    fileParallelism: false
   }
 })

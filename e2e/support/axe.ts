@@ -2,7 +2,6 @@
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import type { JSHandle, Page } from 'playwright-core'
-import { sampleOf } from '#scripts/test/tier'
 
 const axeSource = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
@@ -29,17 +28,14 @@ interface View {
  * The views in which axe checks a screen. A theme changes only colours, and the phone layout has its
  * own structure. The colour rules take most of the time, so a phone repeats them only where needed.
  */
-const VIEWS = sampleOf<View>(
-  [
-    { width: 1280, theme: 'dark', rules: RULES.all },
-    { width: 1280, theme: 'light', rules: RULES.colours },
-    { width: 390, theme: 'dark', rules: RULES.colours, isChangesOnly: true },
-    { width: 390, theme: 'light', rules: RULES.colours, isChangesOnly: true },
-    { width: 390, theme: 'light', rules: RULES.structure },
-    { width: 320, theme: 'light', rules: RULES.size }
-  ],
-  1
-)
+const VIEWS: View[] = [
+  { width: 1280, theme: 'dark', rules: RULES.all },
+  { width: 1280, theme: 'light', rules: RULES.colours },
+  { width: 390, theme: 'dark', rules: RULES.colours, isChangesOnly: true },
+  { width: 390, theme: 'light', rules: RULES.colours, isChangesOnly: true },
+  { width: 390, theme: 'light', rules: RULES.structure },
+  { width: 320, theme: 'light', rules: RULES.size }
+]
 
 interface Axe {
   run(

@@ -10,7 +10,7 @@ import { askToStop, exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from '../
 
 const SERVER_PORT = 8080
 
-await ensureInstalled()
+ensureInstalled()
 
 function start([file = '', ...args]: string[], env: Record<string, string>, channels: 'ipc'[] = []) {
   return spawn(file, args, {

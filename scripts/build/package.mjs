@@ -11,7 +11,7 @@ import './checkNode.cjs'
 const isPacking = process.env.npm_package_resolved !== undefined
 if (isPacking || process.env.npm_lifecycle_event !== 'prepare') {
   const { ensureInstalled } = await import('./setup.ts')
-  await ensureInstalled()
+  ensureInstalled()
   const { ensurePackageBuilt } = await import('./buildPackage.ts')
   await ensurePackageBuilt()
 }

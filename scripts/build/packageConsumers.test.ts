@@ -1,4 +1,7 @@
-/** Checks what pnpm, Next.js and TypeScript need from the package, without building it or running the first two. */
+/**
+ * Checks what pnpm, Next.js and TypeScript need from the package, without building it or running the first two.
+ * @module-tag slow
+ */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'

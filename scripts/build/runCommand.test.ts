@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, vi } from 'vitest'
-import { runCommand, toolCommand, drainJobs } from './runCommand.ts'
+import { runCommand, toolCommand } from './runCommand.ts'
 
 const TIMEOUT_MS = 20_000
 const node = (code: string) => [process.execPath, '-e', code]
@@ -22,20 +22,6 @@ it('captures stdout, stderr and spawn errors', async () => {
   })
   expect(output.trim().split('\n').sort()).toEqual(['one', 'three', 'two'])
   expect((await runCommand(['/nowhere/at/all'], { timeoutMs: TIMEOUT_MS })).output).toMatch(/ENOENT/)
-})
-
-it('two concurrent drainJobs calls run each queued job exactly once, and at most two jobs at a time', async () => {
-  const done: number[] = []
-  let [busy, maxBusy] = [0, 0]
-  const jobs = Array.from({ length: 7 }, (_, number) => async () => {
-    maxBusy = Math.max(maxBusy, ++busy)
-    await new Promise(resolve => setImmediate(resolve))
-    busy--
-    done.push(number)
-  })
-  await Promise.all([drainJobs(jobs), drainJobs(jobs)])
-  expect(done.sort()).toEqual([0, 1, 2, 3, 4, 5, 6])
-  expect(maxBusy).toBe(2)
 })
 
 it('passes environment variables to the command', async () => {

@@ -112,21 +112,3 @@ export function runCommand(
     })
   })
 }
-
-/**
- * Runs jobs from a shared queue until it is empty. Calling it N times with the same array runs N
- * jobs concurrently.
- */
-export async function drainJobs(jobs: (() => Promise<void>)[]) {
-  for (let job = jobs.shift(); job !== undefined; job = jobs.shift()) await job()
-}
-
-/** Prints one line per result, with its name, outcome, duration and remark. */
-export function printTable(results: { name: string; ok: boolean; seconds: number; remark?: string }[]) {
-  const width = Math.max(...results.map(result => result.name.length))
-  for (const { name, ok, seconds, remark } of results) {
-    console.log(
-      `  ${name.padEnd(width)}  ${ok ? 'ok  ' : 'FAIL'}  ${seconds.toFixed(1).padStart(7)} s${remark ? `  ${remark}` : ''}`
-    )
-  }
-}

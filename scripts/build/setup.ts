@@ -51,7 +51,7 @@ function exitWithError(message: string): never {
  * Installs the packages in package-lock.json unless the same versions are already present. Exits
  * with an error message if the installation fails.
  */
-export async function ensureInstalled() {
+export function ensureInstalled(): void {
   const lock = join(root, 'package-lock.json')
   if (isInstalled(readPackages(lock), readPackages(join(root, 'node_modules', '.package-lock.json')))) return
   const command = existsSync(lock) ? 'ci' : 'install'

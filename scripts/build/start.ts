@@ -14,7 +14,7 @@ const SUBCOMMANDS = ['agent', 'check', 'mine', 'page', 'sim', 'testnet', 'try', 
 /** The subcommands that use nothing of the built page. */
 const WITHOUT_PAGE = ['agent', 'check', 'mine', 'sim', 'verify']
 
-await ensureInstalled()
+ensureInstalled()
 
 const args = process.argv.slice(2)
 const onlyPrintsInfo = ['--help', '-h', '--version', '--teacher-url'].some(flag => args.includes(flag))

@@ -1,6 +1,7 @@
 /**
  * Runs the manual's commands and programs as they are shown. If `QUORUMBLE_RELEASE` is set, it also runs that release's
  * against the current build, where each must work or have its step in the changelog. knownExamples.ts lists them all.
+ * @module-tag slow
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ScriptView } from '#agent/script/view'
@@ -41,7 +42,7 @@ function testExamples(manual: Manual, broken: string[]): void {
     expect(agents).not.toEqual([])
   })
 
-  describe('with the current build', { tags: 'slow' }, () => {
+  describe('with the current build', () => {
     let folder: ExampleFolder
     beforeAll(async () => {
       folder = await openExampleFolder(manual.files)

@@ -1,6 +1,7 @@
 /**
  * Repeats every example request in docs/reference/api.md against a real server, and checks that the
  * response has the documented fields and conforms to docs/openapi.json.
+ * @module-tag slow
  */
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
@@ -47,7 +48,7 @@ describe('docs/openapi.json', () => {
   const responseOf = ({ endpoint, status }: ApiExample) =>
     openApi.paths[templateOf(endpoint)]![endpoint.method.toLowerCase()]!.responses[status]
 
-  it('matches the route table and the types', { tags: 'slow' }, () => {
+  it('matches the route table and the types', () => {
     expect(openApi, 'run "npm run api -- --write"').toEqual(buildOpenApi())
   })
 

@@ -1,4 +1,7 @@
-/** Checks that the message catalogue matches the schemas, is complete, and has valid examples. */
+/**
+ * Checks that the message catalogue matches the schemas, is complete, and has valid examples.
+ * @module-tag slow
+ */
 import { readFileSync } from 'node:fs'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'

@@ -11,18 +11,18 @@ export const SERVER_URL = 'http://127.0.0.1:8080'
 
 /** Maps each example that has no run of its own to the test, the CI step or the command that runs it. */
 export const RUN_ELSEWHERE: Record<string, string> = {
-  'npm start': 'e2e/leaving.spec.ts',
+  'npm start': 'e2e/rooms/leaving.spec.ts',
   'npm test': '.ci/run',
   'quorumble try mine.js --watch': 'server/cli/agent/tryCommand.test.ts',
   'npm pack': 'e2e/support/installed.ts',
   'npm install --ignore-scripts ./quorumble-VERSION.tgz': 'e2e/support/installed.ts',
   'npm install --global --prefix /usr/local ./quorumble-VERSION.tgz': 'Containerfile',
   'npm run sim:long -- --minutes 60': '.github/workflows/nightly.yml',
-  'pay.js': 'e2e/installedBrowserLibrary.spec.ts',
-  'payments.js': 'e2e/browserLibrary.spec.ts',
+  'pay.js': 'e2e/package/installedBrowserLibrary.spec.ts',
+  'payments.js': 'e2e/library/browserLibrary.spec.ts',
   'wallet.html': 'e2e/browsers/library.suite.ts',
-  'auction.html': 'e2e/applications.spec.ts',
-  'vite.config.mjs': 'e2e/appFromVite.spec.ts',
+  'auction.html': 'e2e/apps/applications.spec.ts',
+  'vite.config.mjs': 'e2e/apps/appFromVite.spec.ts',
   'partition.test.mjs': 'node --test partition.test.mjs',
   'protocol.js': 'quorumble check protocol.js',
   'sign.mjs': 'node sign.mjs | curl'

@@ -1,6 +1,7 @@
 /**
  * Checks that every named numeric constant has a comment, and that docs/reference/limits.md is up
  * to date.
+ * @module-tag slow
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,4 +1,4 @@
-/** Checks what the documents refer to. e2e/installed.spec.ts checks the links again in a real installation. */
+/** Checks what the documents refer to. e2e/package/installed.spec.ts checks the links again in a real installation. */
 import { existsSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, matchesGlob } from 'node:path'

@@ -1,4 +1,7 @@
-/** Checks how the reference protocols are measured, and that the page shows the current figures. */
+/**
+ * Checks how the reference protocols are measured, and that the page shows the current figures.
+ * @module-tag slow
+ */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { Fault } from '#shared/workbench/workbench'
@@ -33,7 +36,7 @@ describe('the costs of the reference protocols', () => {
     expect(() => firstDecisionCost({ ...trace, steps })).toThrow('Nodes 2 did not decide')
   })
 
-  it('match the figures on the page', { tags: 'slow' }, () => {
+  it('match the figures on the page', () => {
     expect(
       JSON.parse(readFileSync(COSTS_FILE, 'utf8')),
       'costs.json is out of date: run "node scripts/docs/measureProtocols.ts --write"'

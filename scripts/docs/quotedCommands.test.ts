@@ -1,5 +1,8 @@
-/** A command inside a sentence of the manual is not run, so this checks that whatever it names exists. */
-import { readdirSync, readFileSync } from 'node:fs'
+/**
+ * A command inside a sentence of the manual is not run, so this checks that whatever it names exists.
+ * @module-tag slow
+ */
+import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { readOptions } from '#server/cli/options/options'
@@ -25,7 +28,7 @@ const OPTION_FILES: Record<string, string> = {
   sim: 'src/sim/cli/flags.ts',
   testnet: 'server/testnet/command.ts'
 }
-const SPECS = readdirSync(join(root, 'e2e')).flatMap(name => (name.endsWith('.spec.ts') ? [read(`e2e/${name}`)] : []))
+const SPECS = globSync('e2e/**/*.spec.ts', { cwd: root }).map(read)
 
 interface DocumentedCommand {
   text: string

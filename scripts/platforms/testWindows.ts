@@ -6,23 +6,17 @@
  * - `--all` runs the unit tests of every folder, and `--slow` includes those tagged `slow`.
  * - `--only smoke` or `--only unit` runs one part.
  */
-import { copyFileSync, existsSync, readFileSync } from 'node:fs'
+import { copyFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { parseFlags } from '../build/parseFlags.ts'
 import { root } from '../build/runCommand.ts'
-import { printSummary } from '../test/runSuites.ts'
-import { countSummary, countVitest, REPLAY_HEADING, replayCommandsFor, sumCounts } from '../test/testResults.ts'
+import { printTotal, summaryOf } from '../test/summary.ts'
+import type { Summary } from '../test/summary.ts'
 import { installFromConda, MICROMAMBA_REMEDY } from './conda.ts'
 import { findWine } from './findWine.ts'
-import { copyCheckout, installPackage, WINDOWS_CHECKOUT } from './windowsFolders.ts'
+import { copyCheckout, installPackage } from './windowsFolders.ts'
 import { onDriveZ, Wine } from './wine.ts'
-import type { Count } from '../test/testResults.ts'
-
-interface PartResult {
-  count: Count
-  replayCommands: string[]
-}
 
 const COMMAND = 'npm run test:windows --'
 const NODE_VERSION = '26'
@@ -71,11 +65,10 @@ function prepareWine(): { wine: Wine } | { problem: string } {
   return { wine }
 }
 
-async function runSmokeTest(wine: Wine): Promise<PartResult> {
+async function runSmokeTest(wine: Wine): Promise<Summary> {
   const project = installPackage(wine)
   const script = onDriveZ(join(root, 'scripts/smoke/smoke.ts'))
-  const { ok, output } = await wine.runNode([script], { cwd: project, timeoutMs: TIMEOUT_MS })
-  return { count: countSummary(output, ok), replayCommands: [`${COMMAND} --only smoke`] }
+  return summaryOf(await wine.runNode([script], { cwd: project, timeoutMs: TIMEOUT_MS }), `${COMMAND} --only smoke`)
 }
 
 /** @returns the options that tell Vitest which tests to run */
@@ -87,27 +80,17 @@ function unitSelection(): string[] {
   return selection
 }
 
-async function runUnitTests(wine: Wine): Promise<PartResult> {
+async function runUnitTests(wine: Wine): Promise<Summary> {
   const checkout = await copyCheckout(wine)
   console.log('Running the unit tests …')
-  const reportName = '.cache/windows.json'
-  const reporters = ['minimal', 'json', './scripts/test/progressReporter.ts'].map(name => `--reporter=${name}`)
-  const vitest = ['node_modules/vitest/vitest.mjs', 'run']
-  const { ok } = await wine.runNode([...vitest, ...unitSelection(), ...reporters, `--outputFile.json=${reportName}`], {
+  const result = await wine.runNode(['node_modules/vitest/vitest.mjs', 'run', '--project=!e2e', ...unitSelection()], {
     cwd: checkout,
     timeoutMs: TIMEOUT_MS,
-    env: { QUORUMBLE_TESTS: flags.slow ? 'all' : 'quick', QUORUMBLE_STAGE: 'windows', QUORUMBLE_WINE: '1' }
+    env: { QUORUMBLE_WINE: '1' }
   })
-
-  const reportFile = join(checkout, reportName)
-  const report: unknown = existsSync(reportFile) ? JSON.parse(readFileSync(reportFile, 'utf8')) : null
-  const count = countVitest(report, ok)
-  if (count.passed + count.failed === 0) throw new Error('No unit test ran. Check the names, or add --slow.')
-
-  const command = flags.slow ? `${COMMAND} --slow` : COMMAND
-  const failedTests = replayCommandsFor(report, WINDOWS_CHECKOUT, command)
-  const wholePart = [command, '--only unit', ...(flags.all ? ['--all'] : []), ...filters].join(' ')
-  return { count, replayCommands: failedTests.length > 0 ? failedTests : [wholePart] }
+  const summary = summaryOf(result, [COMMAND, ...process.argv.slice(2)].join(' '))
+  if (summary.passed + summary.failed === 0) throw new Error('No unit test ran. Check the names, or add --slow.')
+  return summary
 }
 
 function chosenParts() {
@@ -123,17 +106,12 @@ async function run() {
   const prepared = prepareWine()
   if ('problem' in prepared) {
     console.log(`Skipped all Windows tests. ${prepared.problem}`)
-    return { passed: 0, failed: 0 }
+    return []
   }
 
   const results = []
   for (const runPart of parts) results.push(await runPart(prepared.wine))
-
-  const failedParts = results.filter(({ count }) => count.failed > 0)
-  const replayCommands = failedParts.flatMap(part => part.replayCommands)
-  if (replayCommands.length > 0) console.log(`\n${REPLAY_HEADING}\n${replayCommands.join('\n')}`)
-  console.log(`\nFinished in ${process.uptime().toFixed(0)} s.`)
-  return sumCounts(results.map(({ count }) => count))
+  return results
 }
 
-await printSummary(run())
+await printTotal(run())

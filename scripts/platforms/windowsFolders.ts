@@ -14,9 +14,6 @@ const FOR_WINDOWS = ['--os=win32', '--cpu=x64', '--ignore-scripts', '--no-bin-li
 /** Ends a hanging `npm rebuild`, which needs less than a minute. */
 const REBUILD_TIMEOUT_MS = 10 * 60_000
 
-/** The copy of the repository, as Windows' Vitest spells it in a report. */
-export const WINDOWS_CHECKOUT = `C:/${USER_FOLDER}/checkout`
-
 /** Runs the host's npm, which has the contributor's registry settings and cache. */
 function npm(cwd: string, args: string[]) {
   const quiet = ['--no-audit', '--no-fund', '--loglevel=error']

@@ -15,11 +15,10 @@ import { checkLending, describeLending } from '#sim/cli/lendingCheck'
 import { bundleForNode } from '../build/nodeBundle.ts'
 import { parseFlags } from '../build/parseFlags.ts'
 import { root } from '../build/runCommand.ts'
-import { limitSeeds, planBatches, simulatorArgs } from './longRunPlan.ts'
+import { limitSeeds, planBatches, SIMULATOR_GC_FLAGS, simulatorArgs } from './longRunPlan.ts'
 import type { Batch } from './longRunPlan.ts'
 import { describeRecord, failedSeeds, loadRecord, sampleSeeds, saveRecord } from './longRunRecord.ts'
 import type { RunRecord } from './longRunRecord.ts'
-import { SIMULATOR_GC_FLAGS } from './testPlan.ts'
 import { scaledTimeout } from './timeouts.ts'
 
 const HELP = `npm run sim:long -- [options]

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { parseArgs } from 'node:util'
 import { expect, it } from 'vitest'
 import { FAMILIES } from '#core/families/registry'

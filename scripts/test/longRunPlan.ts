@@ -3,6 +3,9 @@ import { FAMILIES } from '#core/families/registry'
 import { Random } from '#sim/engine/random'
 import { ADVERSARY_KINDS } from '#sim/engine/scenario'
 
+/** A simulation allocates mostly short-lived objects, so a large young generation is faster. */
+export const SIMULATOR_GC_FLAGS = ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32']
+
 /** The values of the simulator's flags, by name. */
 type Flags = Record<string, string | number>
 

@@ -1,4 +1,7 @@
-/** An empty PATH stands for a machine without the programs and privileges. */
+/**
+ * An empty PATH stands for a machine without the programs and privileges.
+ * @module-tag slow
+ */
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { afterEach, expect, it, vi } from 'vitest'

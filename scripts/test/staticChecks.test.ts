@@ -11,6 +11,6 @@ it.each([
   ['a tool that fails is not started again', [FAILS, PASSES], { ok: false, seconds: 1 }]
 ])('%s', async (_, results, expected) => {
   const log = vi.spyOn(console, 'log').mockImplementation(() => {})
-  expect(await runCheck('unused', { run: () => Promise.resolve(results.shift()!) })).toMatchObject(expected)
+  expect(await runCheck('unused', () => Promise.resolve(results.shift()!))).toMatchObject(expected)
   log.mockRestore()
 })

@@ -1,4 +1,7 @@
-/** Runs the installer with a PATH that holds only stand-ins, which record their arguments. */
+/**
+ * Runs the installer with a PATH that holds only stand-ins, which record their arguments.
+ * @module-tag slow
+ */
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -9,28 +9,28 @@
 import { join } from 'node:path'
 import { ensureBrowsers } from './browserPrograms.ts'
 import { ensureChromium } from './chromium.ts'
-import { printSummary, runSuites } from './runSuites.ts'
+import { runVitest } from './runVitest.ts'
+import { printTotal } from './summary.ts'
 import { ensureInstalled } from '../build/setup.ts'
 import { root } from '../build/runCommand.ts'
 
-/** The timeout for the whole cross-browser run, which is about twice what it needs. */
-const TIMEOUT_MS = 60 * 60_000
 /** The Vitest project with the long suites. */
 const LONG_PROJECT = 'long'
 const OWN_FLAGS = ['--screenshots', '--all']
 
 async function runSuite() {
-  await ensureInstalled()
+  ensureInstalled()
   await ensureChromium()
   ensureBrowsers()
   const args = process.argv.slice(2)
   const vitestArgs = args.filter(arg => !OWN_FLAGS.includes(arg))
   const skipsLongSuites = vitestArgs.length === 0 && !args.includes('--all')
-  return runSuites('browsers', {
-    args: skipsLongSuites ? [`--project=!${LONG_PROJECT}`] : vitestArgs,
-    timeoutMs: TIMEOUT_MS,
+  const selection = skipsLongSuites ? [`--project=!${LONG_PROJECT}`] : vitestArgs
+  const summary = await runVitest(['--config=e2e/browsers/vitest.config.ts', ...selection], {
+    replay: 'npm run test:browsers',
     env: args.includes('--screenshots') ? { QUORUMBLE_SCREENSHOTS: join(root, '.cache', 'browsers') } : {}
   })
+  return [summary]
 }
 
-await printSummary(runSuite())
+await printTotal(runSuite())

@@ -9,12 +9,11 @@
 import { delimiter } from 'node:path'
 import { ensureChromium } from './chromium.ts'
 import { isRequired, namespaceProblem } from './requirements.ts'
-import { printSummary, runSuites } from './runSuites.ts'
+import { runVitest } from './runVitest.ts'
+import { printTotal } from './summary.ts'
 import { failureOf, installOnDebian, which } from './systemPackages.ts'
 import { ensureInstalled } from '../build/setup.ts'
 
-/** The timeout for all suites together, which is several times what they need. */
-const TIMEOUT_MS = 90 * 60_000
 const LONG_SUITES = '**/outages.suite.ts'
 /** The programs that the suites run, and the Debian package of each. */
 const PACKAGES = {
@@ -61,16 +60,14 @@ async function run() {
   if (obstacle !== null) {
     if (isRequired('namespaces')) throw new Error(`QUORUMBLE_REQUIRE demands the network tests. ${obstacle}`)
     console.log(`Skipped all network tests. ${obstacle}`)
-    return { passed: 0, failed: 0 }
+    return []
   }
-  await ensureInstalled()
+  ensureInstalled()
   await ensureChromium()
   const args = process.argv.slice(2)
-  return runSuites('networks', {
-    args: args.length === 0 ? ['--exclude', LONG_SUITES] : args.filter(arg => arg !== '--all'),
-    timeoutMs: TIMEOUT_MS,
-    prefix: SANDBOX
-  })
+  const selection = args.length === 0 ? ['--exclude', LONG_SUITES] : args.filter(arg => arg !== '--all')
+  const options = { replay: 'npm run test:networks', prefix: SANDBOX }
+  return [await runVitest(['--config=e2e/networks/vitest.config.ts', ...selection], options)]
 }
 
-await printSummary(run())
+await printTotal(run())

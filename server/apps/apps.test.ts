@@ -1,4 +1,7 @@
-/** Offers, accepts and hosts applications through the HTTP API of a real server. */
+/**
+ * Offers, accepts and hosts applications through the HTTP API of a real server.
+ * @module-tag slow
+ */
 import { globSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
@@ -154,24 +157,19 @@ it('refuses to show anything in a stored room without channels', async () => {
   expect(await teacher({ kind: 'show', id: 'pixels' })).toMatchObject({ status: 409, code: 'no-channels' })
 })
 
-it(
-  'gives two students’ equal files different channels, and limits the files and the offers',
-  { tags: 'slow' },
-  async () => {
-    const hosted = new HostedApps(scratchFolder())
-    const studentAt = (number: number) => ({ publicKey: String(number), name: 'Ada' })
-    const add = (number: number) => hosted.add(newApp(fileOf('Vote'), studentAt(number)))
-    await Promise.all(Array.from({ length: MAX_HOSTED_APPS }, (_, number) => add(number)))
-    expect(new Set(hosted.list().map(({ launch }) => launch)).size).toBe(MAX_HOSTED_APPS + 3)
-    expect([await add(0), await add(-1)]).toMatchObject([null, { code: 'too-many-apps' }])
+it('gives two students’ equal files different channels, and limits the files and the offers', async () => {
+  const hosted = new HostedApps(scratchFolder())
+  const studentAt = (number: number) => ({ publicKey: String(number), name: 'Ada' })
+  const add = (number: number) => hosted.add(newApp(fileOf('Vote'), studentAt(number)))
+  await Promise.all(Array.from({ length: MAX_HOSTED_APPS }, (_, number) => add(number)))
+  expect(new Set(hosted.list().map(({ launch }) => launch)).size).toBe(MAX_HOSTED_APPS + 3)
+  expect([await add(0), await add(-1)]).toMatchObject([null, { code: 'too-many-apps' }])
 
-    const commands = new ClassAppCommands(hosted)
-    const offer = (number: number) => commands.offer(LARGEST, studentAt(number), { networkId: '00' })
-    for (let number = 0; number < MAX_OFFERED_BYTES / MAX_APP_BYTES; number++)
-      expect((await offer(number)).ok).toBe(true)
-    expect(await offer(-1)).toMatchObject({ code: 'too-many-offers' })
-  }
-)
+  const commands = new ClassAppCommands(hosted)
+  const offer = (number: number) => commands.offer(LARGEST, studentAt(number), { networkId: '00' })
+  for (let number = 0; number < MAX_OFFERED_BYTES / MAX_APP_BYTES; number++) expect((await offer(number)).ok).toBe(true)
+  expect(await offer(-1)).toMatchObject({ code: 'too-many-offers' })
+})
 
 it('refuses a damaged file, and changes nothing that it cannot store', async () => {
   const errors = vi.spyOn(console, 'error').mockImplementation(() => undefined)

@@ -1,4 +1,7 @@
-/** Sends values of every JSON type to every field of the class's messages and of its saved file. */
+/**
+ * Sends values of every JSON type to every field of the class's messages and of its saved file.
+ * @module-tag slow
+ */
 import * as fc from 'fast-check'
 import { beforeEach, expect, it, vi } from 'vitest'
 import { ClassFrames, ClassUpdateSchema } from '#shared/classroom/classReplies'
@@ -153,7 +156,7 @@ it.each([
   expect(await teach(command)).toMatchObject({ message: `The message is malformed: ${problem}.` })
 })
 
-it('stays intact after each awkward value in each field', { tags: 'slow' }, async () => {
+it('stays intact after each awkward value in each field', async () => {
   for (const json of AWKWARD) {
     for (const { replace } of fieldsOf({ at: ++room.now, name: 'Ada', code: room.code, usesCookie: true }))
       await send(JSON.stringify(sign(replace(json))))

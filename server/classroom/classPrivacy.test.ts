@@ -1,4 +1,4 @@
-/** Who gets typed names from the class. e2e/classPrivacy.spec.ts searches the chain and the logs of real pages too. */
+/** Who gets typed names from the class. e2e/class/classPrivacy.spec.ts searches the chain and the logs of real pages too. */
 import { beforeEach, expect, it } from 'vitest'
 import { CREDENTIAL_HEADER } from '#shared/apps/apps'
 import { MAX_LISTED_STUDENTS } from '#shared/classroom/hall'

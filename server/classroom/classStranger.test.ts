@@ -1,4 +1,4 @@
-/** Someone who knows the server's address and every public key tries every route. e2e/classPrivacy.spec.ts tries the screens. */
+/** Someone who knows the server's address and every public key tries every route. e2e/class/classPrivacy.spec.ts tries the screens. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { afterEach, expect, it, vi } from 'vitest'
 import { Transaction } from '#core/schema'
 import { newKey, signTransaction, startNode } from './library.ts'

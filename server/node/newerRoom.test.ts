@@ -1,4 +1,7 @@
-/** Checks what a node says about a room, a data folder or a file whose rules are newer than its own. */
+/**
+ * Checks what a node says about a room, a data folder or a file whose rules are newer than its own.
+ * @module-tag slow
+ */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'

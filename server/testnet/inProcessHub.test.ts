@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it, vi } from 'vitest'
 import type { NetworkHandlers } from '#node/ports'
 import { networkContract } from '#platform/contract/networkContract'

@@ -3,6 +3,7 @@
  * vectors/released/<commit> holds a server's data folder, a tab's database, node files, a key file,
  * proofs and a recording. They come from two nodes that ran that commit's code and were stopped in
  * the middle of height 74.
+ * @module-tag slow
  */
 import 'fake-indexeddb/auto'
 import { openDB } from 'idb'

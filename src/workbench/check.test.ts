@@ -1,4 +1,7 @@
-/** The engine as a protocol's author meets it, in the real sandbox. */
+/**
+ * The engine as a protocol's author meets it, in the real sandbox.
+ * @module-tag slow
+ */
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { plantBug, REFERENCE_PROTOCOLS } from '#shared/workbench/referenceProtocols'
@@ -87,7 +90,7 @@ describe('the search', () => {
     expect(check(sandbox, protocol(LEADER), { replay: CALM, runs: 1 })).toMatchObject({ replayed: 'passed' })
   })
 
-  it('finds a readable Figure 8, and the same one in QuickJS and V8', { tags: 'slow' }, () => {
+  it('finds a readable Figure 8, and the same one in QuickJS and V8', () => {
     const { bugs } = REFERENCE_PROTOCOLS.find(({ id }) => id === 'raft')
     const bug = bugs.find(({ id }) => id === 'figure-8')
     const source = plantBug(readFileSync('public/protocols/raft.js', 'utf8'), bug)

@@ -1,4 +1,7 @@
-/** A protocol's own invariant, an assignment's checks, and the example assignments. */
+/**
+ * A protocol's own invariant, an assignment's checks, and the example assignments.
+ * @module-tag slow
+ */
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { assignmentOptions, parseAssignment } from '#shared/workbench/assignment'
@@ -181,7 +184,7 @@ describe.each([
       ]
     ]
   }
-])('the example $name', { tags: 'slow' }, ({ name, solution, starterFails, mistakes }) => {
+])('the example $name', ({ name, solution, starterFails, mistakes }) => {
   const file = new URL(`../../public/assignments/${name}.toml`, import.meta.url)
   const assignment = parseAssignment(readFileSync(file, 'utf8')).value
   const judge = source => check(nativeInterpreter(), source, assignmentOptions(assignment))

@@ -1,4 +1,7 @@
-/** The JavaScript that a protocol may use, and what the sandbox says about the rest. */
+/**
+ * The JavaScript that a protocol may use, and what the sandbox says about the rest.
+ * @module-tag slow
+ */
 import { beforeAll, describe, expect, it, vi } from 'vitest'
 import { WORKBENCH_LIMITS } from '#shared/workbench/workbench'
 import { openProtocolSandbox } from '#platform/sandbox/protocolSandbox'
@@ -62,14 +65,14 @@ describe('a module', () => {
     expect(check(sandbox, withCode(code), { runs: 1 }).violation).toBe('invariant')
   })
 
-  it('may be as long as the limit, on the most nodes', { tags: 'slow' }, () => {
+  it('may be as long as the limit, on the most nodes', () => {
     let source = CORRECT.replace('nodes = 2', `nodes = ${WORKBENCH_LIMITS.nodes}`)
     for (let i = 0; source.length < WORKBENCH_LIMITS.sourceLength - 100; i++)
       source += `function f${i}(a) { if (a) return f${i}(a.b ?? 0) || nodes }\n`
     expect(errorOf(source, 30)).toBeNull()
   })
 
-  it('may leave cycles with large data behind in every run', { tags: 'slow' }, () => {
+  it('may leave cycles with large data behind in every run', () => {
     expect(
       errorOf(withCode('const table = new Uint8Array(500_000); function get() { return [get, table] }'), 200)
     ).toBeNull()

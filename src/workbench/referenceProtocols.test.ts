@@ -1,4 +1,7 @@
-/** Runs the reference protocols, and checks that the search finds the bugs that can be planted in them. */
+/**
+ * Runs the reference protocols, and checks that the search finds the bugs that can be planted in them.
+ * @module-tag slow
+ */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { plantBug, REFERENCE_PROTOCOLS } from '#shared/workbench/referenceProtocols'
@@ -27,7 +30,7 @@ describe.each(REFERENCE_PROTOCOLS)('the reference protocol $id', ({ id, bugs }) 
     expect(check(nativeInterpreter(), source, { runs: 10 }).summary).toBe('No violation in 10 runs.')
   })
 
-  it('survives a longer search', { tags: 'slow' }, () => {
+  it('survives a longer search', () => {
     expect(check(nativeInterpreter(), source, { runs: 600 }).summary).toBe('No violation in 600 runs.')
   })
 

@@ -1,4 +1,7 @@
-/** The kinds of bug that the search must find, each as a small change to one of the project's protocols. */
+/**
+ * The kinds of bug that the search must find, each as a small change to one of the project's protocols.
+ * @module-tag slow
+ */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
 import { exerciseOptions, findExercise } from '#shared/workbench/exercises'
@@ -26,7 +29,7 @@ const FIVE_NODES = ['nodes = 3', 'nodes = 5']
 const search = (source, options) => check(nativeInterpreter(), source, options)
 const kindsIn = ({ faults }) => faults.map(({ kind }) => kind)
 
-describe.each([1, 2, 3])('from the seed %i, the search finds', { tags: 'slow', timeout: 120_000 }, seed => {
+describe.each([1, 2, 3])('from the seed %i, the search finds', { timeout: 120_000 }, seed => {
   it('a reply from an earlier term that Raft counts', () => {
     const stale = ['message.term < disk.currentTerm', 'message.term < disk.currentTerm && !message.success']
     const bounded = ['state.matchIndex[from], index)', 'state.matchIndex[from], Math.min(index, lastIndex(node)))']
@@ -198,7 +201,7 @@ describe('a failing run', () => {
     expect(faults.map(({ description }) => description)).toEqual([expect.stringContaining('the run continues')])
   })
 
-  it.each(withBugs)('of %s with %s replays exactly', { tags: 'slow', timeout: 120_000 }, (id, _, bug) => {
+  it.each(withBugs)('of %s with %s replays exactly', { timeout: 120_000 }, (id, _, bug) => {
     expect(failures(plantBug(edited(id), bug), 400).differing.map(({ scenario }) => scenario)).toEqual([])
   })
 })

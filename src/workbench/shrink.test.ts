@@ -1,4 +1,7 @@
-/** Shrinking and the sentences for what it leaves, from scenarios with needless faults. */
+/**
+ * Shrinking and the sentences for what it leaves, from scenarios with needless faults.
+ * @module-tag slow
+ */
 import { describe, expect, it } from 'vitest'
 import { ATTACKS } from '#shared/workbench/workbench'
 import { fitsProtocol } from '#shared/workbench/workbenchScenario'

@@ -10,7 +10,7 @@ runs:
     - name: Fetch the package lists, without which promtool cannot be downloaded
       shell: bash
       run: apt-get update
-    - uses: actions/cache@v5
+    - uses: actions/cache@v6
       with:
         path: ~/.npm
         key: npm-container-${{ hashFiles('package-lock.json') }}

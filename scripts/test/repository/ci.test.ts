@@ -1,11 +1,13 @@
-/** Tests .ci/run with a stub for npm. */
+/**
+ * Tests .ci/run with a stub for npm.
+ * @module-tag slow
+ */
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { root } from '../../build/runCommand.ts'
-import { SHARD_COUNT } from '../testPlan.ts'
 
 /** @param browsers the shell commands that the stub runs for `npm run test:browsers` */
 function runCi({ browsers = 'echo "3 passed, 0 failed"' }) {
@@ -23,14 +25,15 @@ function runCi({ browsers = 'echo "3 passed, 0 failed"' }) {
 it('the workflow runs every shard', () => {
   const read = (path: string) => readFileSync(join(root, path), 'utf8')
   const shards = [...read('.github/workflows/ci.yml').matchAll(/--shard (\S+)/g)].map(([, shard]) => shard)
-  expect(shards).toEqual(Array.from({ length: SHARD_COUNT }, (_, index) => `${index + 1}/${SHARD_COUNT}`))
+  expect(shards).toEqual(shards.map((_, index) => `${index + 1}/${shards.length}`))
+  expect(shards).not.toEqual([])
 })
 
 describe.skipIf(process.platform === 'win32')('with bash', () => {
-  it('the CI script adds up the test counts of its three steps', () => {
+  it('the CI script adds up the test counts of its steps', () => {
     const { status, stdout, lastLine } = runCi({})
-    expect([status, lastLine]).toEqual([0, '23 passed, 0 failed'])
-    expect(stdout).toContain('ran run test:changed -- --latest --only slow')
+    expect([status, lastLine]).toEqual([0, '43 passed, 0 failed'])
+    expect(stdout).toContain('ran run test:networks')
   })
 
   it('the CI script’s summary includes the command that reruns a failed step', () => {
@@ -39,10 +42,10 @@ describe.skipIf(process.platform === 'win32')('with bash', () => {
   })
 
   it.each([
-    ['reports failures', 'echo "1 passed, 2 failed"; exit 1', '21 passed, 2 failed'],
-    ['crashes', 'exit 1', '20 passed, 1 failed'],
-    ['prints no summary', 'true', '20 passed, 1 failed'],
-    ['exits with an error after a clean summary', 'echo "3 passed, 0 failed"; exit 1', '23 passed, 1 failed']
+    ['reports failures', 'echo "1 passed, 2 failed"; exit 1', '41 passed, 2 failed'],
+    ['crashes', 'exit 1', '40 passed, 1 failed'],
+    ['prints no summary', 'true', '40 passed, 1 failed'],
+    ['exits with an error after a clean summary', 'echo "3 passed, 0 failed"; exit 1', '43 passed, 1 failed']
   ])('the CI script fails but still runs the later steps when an earlier step %s', (_, browsers, lastLine) => {
     expect(runCi({ browsers })).toMatchObject({ status: 1, lastLine })
   })

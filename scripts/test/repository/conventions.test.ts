@@ -1,4 +1,7 @@
-/** Checks that the repository follows its documented conventions. */
+/**
+ * Checks that the repository follows its documented conventions.
+ * @module-tag slow
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { extname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'

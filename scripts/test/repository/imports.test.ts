@@ -1,4 +1,7 @@
-/** Checks that the rules in config/dependency-cruiser.ts allow and reject the intended imports. */
+/**
+ * Checks that the rules in config/dependency-cruiser.ts allow and reject the intended imports.
+ * @module-tag slow
+ */
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
@@ -297,32 +300,28 @@ function reachableFrom(modules: Modules, starts: readonly string[], includeDynam
   return [...reached].sort()
 }
 
-it(
-  'the page bundles no core, node, agent or simulator code, except text helpers and the lazily loaded agent configuration schema',
-  { tags: 'slow' },
-  async () => {
-    const modules = await loadModules('src/app')
-    const protocolFiles = (includeDynamic: boolean): string[] =>
-      reachableFrom(modules, ['src/app/main.ts'], includeDynamic).filter(source =>
-        /^src\/(core|node|classHost|agent|sim)\//.test(source)
-      )
-    // The first screen shows names, tells namesakes apart, and checks the one that the user types.
-    expect(protocolFiles(false)).toEqual(
-      [
-        'encoding/bytes',
-        'limits',
-        'names',
-        'result',
-        'text/direction',
-        'text/displayName',
-        'text/graphemes',
-        'text/namesakes',
-        'text/quantities'
-      ].map(name => `src/core/${name}.ts`)
+it('the page bundles no core, node, agent or simulator code, except text helpers and the lazily loaded agent configuration schema', async () => {
+  const modules = await loadModules('src/app')
+  const protocolFiles = (includeDynamic: boolean): string[] =>
+    reachableFrom(modules, ['src/app/main.ts'], includeDynamic).filter(source =>
+      /^src\/(core|node|classHost|agent|sim)\//.test(source)
     )
-    expect(protocolFiles(true)).toEqual(ALLOWED_IN_PAGE.sort())
-  }
-)
+  // The first screen shows names, tells namesakes apart, and checks the one that the user types.
+  expect(protocolFiles(false)).toEqual(
+    [
+      'encoding/bytes',
+      'limits',
+      'names',
+      'result',
+      'text/direction',
+      'text/displayName',
+      'text/graphemes',
+      'text/namesakes',
+      'text/quantities'
+    ].map(name => `src/core/${name}.ts`)
+  )
+  expect(protocolFiles(true)).toEqual(ALLOWED_IN_PAGE.sort())
+})
 
 /**
  * The modules of the proof-of-space miner. Each row gives a module's name, its entry files and a
@@ -343,7 +342,7 @@ const MINER_MODULES: [row: string, starts: string[], without: RegExp][] = [
   ['validation and mempool', ['src/core/consensus/rankedRounds.ts', 'src/core/chain/mempool.ts'], /^src\/(?!core\/)/]
 ]
 
-it('the modules of the proof-of-space miner do not import each other, even indirectly', { tags: 'slow' }, async () => {
+it('the modules of the proof-of-space miner do not import each other, even indirectly', async () => {
   const modules = await loadModules('src/core', 'src/node', 'src/platform')
   // Block validation may use the proof-of-space rules, but the core must not depend on plot storage
   // or on networking.

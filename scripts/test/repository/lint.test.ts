@@ -1,6 +1,7 @@
 /**
  * Checks this project's own lint rules, and that the configuration applies each rule where it
  * should. All sample files are linted in a single run.
+ * @module-tag slow
  */
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'

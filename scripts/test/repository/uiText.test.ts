@@ -1,4 +1,7 @@
-/** Checks that the page's text is defined in the catalogue, src/app/i18n. */
+/**
+ * Checks that the page's text is defined in the catalogue, src/app/i18n.
+ * @module-tag slow
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'

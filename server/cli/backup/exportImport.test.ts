@@ -69,7 +69,7 @@ it('a backup with the key restores the applications and the class, but overwrite
   expect(readFileSync(path('public.file'), 'latin1')).not.toMatch(/apps|class/)
 })
 
-it('--import keeps a key encrypted that the file has encrypted', { tags: 'costly' }, async () => {
+it('--import keeps a key encrypted that the file has encrypted', { tags: 'slow' }, async () => {
   const withPassphrase = (name: string, ...more: string[]) =>
     readOptions(['--data', path(name), ...more], { QUORUMBLE_PASSPHRASE: 'correct horse battery' })!
   await exportOrImport(withPassphrase('first', '--export', path('sealed.file'), '--with-key'))

@@ -1,4 +1,7 @@
-/** Backs up and restores a real server whose chain is longer than a snapshot's interval. */
+/**
+ * Backs up and restores a real server whose chain is longer than a snapshot's interval.
+ * @module-tag slow
+ */
 import { execFileSync } from 'node:child_process'
 import {
   cpSync,
@@ -56,7 +59,7 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 it(
   'restores every block, receipt and state header of a server that has run, which then continues',
-  { tags: 'slow', timeout: scaledTimeout(180_000) },
+  { timeout: scaledTimeout(180_000) },
   async () => {
     vi.spyOn(console, 'log').mockReturnValue()
     onTestFinished(() => vi.restoreAllMocks())
@@ -122,7 +125,7 @@ it('deletes none of an archive’s blocks when it imports a file without history
   expect(await heightsIn('archive')).toEqual(range(1, height))
 })
 
-it('says that a folder keeps its later blocks, and warns of a fork in a new folder', { tags: 'slow' }, async () => {
+it('says that a folder keeps its later blocks, and warns of a fork in a new folder', async () => {
   vi.spyOn(console, 'log').mockReturnValue()
   onTestFinished(() => vi.restoreAllMocks())
   async function runServer(blocks: number) {

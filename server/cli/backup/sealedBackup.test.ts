@@ -49,7 +49,7 @@ it('warns that a backup without a passphrase has readable names', async () => {
   expect(readableIn(path('plain.node'), PRIVATE_TEXTS)).toEqual(PRIVATE_TEXTS)
 })
 
-describe('an encrypted backup', { tags: 'costly' }, () => {
+describe('an encrypted backup', { tags: 'slow' }, () => {
   it('restores every file and block, also if the passphrase is now in quotes', async () => {
     expect(await run('restored', `"${PASSPHRASE}"`, '--import', sealed)).toContain('up to final block 32')
     expect(dataFilesOf('restored')).toEqual(dataFilesOf('class'))
@@ -87,7 +87,7 @@ describe('an encrypted backup', { tags: 'costly' }, () => {
 
 it(
   'opens the readable classes beside the encrypted key in a backup of release e5e29c06',
-  { tags: 'costly' },
+  { tags: 'slow' },
   async () => {
     const file = samples.path('files/class-passphrase.node')
     await expect(run('released', undefined, '--import', file)).rejects.toThrow('Set QUORUMBLE_PASSPHRASE')

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
@@ -170,7 +171,7 @@ describe('submissions', () => {
   })
 })
 
-describe('quorumble check', { tags: 'slow', timeout: scaledTimeout(120_000) }, () => {
+describe('quorumble check', { timeout: scaledTimeout(120_000) }, () => {
   it('exits with 0 if it finds no violation', async () => {
     expect(await check(await fileWith(SOUND), ...RESTARTS)).toMatchObject({
       code: 0,
@@ -417,7 +418,7 @@ describe('checkProtocol', () => {
     await expect(checkProtocol(Buffer.from(SOUND) as never)).rejects.toThrow("readFile(path, 'utf8')")
   })
 
-  it('reports progress, and rejects if the listener throws', { tags: 'slow' }, async () => {
+  it('reports progress, and rejects if the listener throws', async () => {
     const onProgress = vi.fn(() => {
       throw new Error('Enough')
     })

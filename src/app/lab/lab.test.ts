@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
 import type { LabAction, LabScript } from '#shared/lab/lab'
 import { VerificationCache } from '#core/crypto/verificationCache'

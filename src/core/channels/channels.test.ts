@@ -170,7 +170,7 @@ describe('R21, channels', () => {
     expect(room.rejectionCode(room.post(0, 'further', 'x'))).toBeNull()
   })
 
-  it('lets no crowd of keys evict a channel from a full room', { tags: 'costly' }, () => {
+  it('lets no crowd of keys evict a channel from a full room', { tags: 'slow' }, () => {
     const room = crowdedRoom()
     expect(room.rejectionCode(room.post(11, 'further', 'x'))).toBe('too-many-channels')
     room.submit(room.post(1, 'further', 'x')).mine()
@@ -178,7 +178,7 @@ describe('R21, channels', () => {
     expect(channelHeads(room.state)).toHaveLength(MAX_CHANNELS)
   })
 
-  it('under rules 11, lets a stranger evict the idlest channel of a full room', { tags: 'costly' }, () => {
+  it('under rules 11, lets a stranger evict the idlest channel of a full room', { tags: 'slow' }, () => {
     const room = crowdedRoom({ schemaVersion: 11 })
     room.submit(room.post(11, 'further', 'x')).mine()
     expect(['of-0-0', 'of-1-0', 'further'].map(name => headOf(room, name)?.length)).toEqual([undefined, 1, 1])

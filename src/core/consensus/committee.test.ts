@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
 import { checkGenesis, createGenesis } from '../chain/genesis.ts'
 import { verifyZip215 } from '../crypto/ed25519.ts'
@@ -61,7 +62,7 @@ describe('R20: a bounded committee', () => {
     expect(seatingOf(hall.state)).toBeNull()
   })
 
-  it('gives each of 300 members one turn before anyone gets a second, with few heartbeats', { tags: 'slow' }, () => {
+  it('gives each of 300 members one turn before anyone gets a second, with few heartbeats', () => {
     const hall = new Hall().admit(300).mine(14)
     const first = new Set(hall.validators)
     let heartbeats = 0
@@ -76,7 +77,7 @@ describe('R20: a bounded committee', () => {
     expect(heartbeats / 1056).toBeLessThan(13)
   })
 
-  it('gives a turn in the next lap to those who arrive during one', { tags: 'slow' }, () => {
+  it('gives a turn in the next lap to those who arrive during one', () => {
     const hall = new Hall({ committeeSize: 8 })
     const seated = new Set()
     for (let block = 0; block < 30 + 2 * 4 * 60; block++)
@@ -107,7 +108,7 @@ describe('R20: a bounded committee', () => {
     expect(guests.size, 'members without a deposit that can earn one').toBeGreaterThan(8)
   })
 
-  it('gives equal deposits turns, although the authority has a smaller one', { tags: 'slow' }, () => {
+  it('gives equal deposits turns, although the authority has a smaller one', () => {
     const hall = stakeHall(
       4,
       range(0, 24).map(() => SILVER)
@@ -115,7 +116,7 @@ describe('R20: a bounded committee', () => {
     expect(new Set(newcomers(hall, 4 * 56)).size).toBe(24)
   })
 
-  it('R17: lets no proposer fill the seats with its friends by censoring heartbeats', { tags: 'slow' }, () => {
+  it('R17: lets no proposer fill the seats with its friends by censoring heartbeats', () => {
     const hall = new Hall({ committeeSize: 16, membership: MEMBERSHIP_INVITED }, 64).mine(16)
     const isFriend = number => number % 8 === 7
     for (const number of range(0, 64)) if (!isFriend(number)) hall.silent.add(number)
@@ -125,7 +126,7 @@ describe('R20: a bounded committee', () => {
     })
   })
 
-  it('keeps an open room rotating past silent members while one agent proposes every block', { tags: 'slow' }, () => {
+  it('keeps an open room rotating past silent members while one agent proposes every block', () => {
     const hall = new Hall({ committeeSize: 6 })
     hall.soleProposer = 0
     hall.admit(40).mine(12)
@@ -134,7 +135,7 @@ describe('R20: a bounded committee', () => {
     expect(newcomers(hall, 60).length).toBeGreaterThan(10)
   })
 
-  it('lets a light node execute the blocks of a crowded room from their witnesses', { tags: 'slow' }, () => {
+  it('lets a light node execute the blocks of a crowded room from their witnesses', () => {
     const hall = new Hall({ committeeSize: 5 }).admit(20)
     for (let height = 1; height <= 28; height++) {
       if (height === 6) for (const number of range(10, 18)) hall.silent.add(number)
@@ -147,7 +148,7 @@ describe('R20: a bounded committee', () => {
     }
   })
 
-  it('draws a new order for every lap', { tags: 'slow' }, () => {
+  it('draws a new order for every lap', () => {
     const hall = new Hall({ committeeSize: 4 }).admit(30).mine(8)
     const seated = newcomers(hall, 4 * 120)
     const successors = new Set(seated.slice(1).map((number, i) => `${seated[i]}>${number}`))
@@ -180,7 +181,7 @@ describe('R20: a bounded committee', () => {
     expect(seatingOf(hall.mine(2).state).members).toBe(25)
   })
 
-  it('seats nobody who does not answer the call, although four in five are silent', { tags: 'slow' }, () => {
+  it('seats nobody who does not answer the call, although four in five are silent', () => {
     const hall = new Hall().admit(299).mine(12)
     const seated = new Set(hall.state.sets.flatMap(({ weights }) => [...weights.keys()]))
     for (const number of range(1, 300)) if (!seated.has(keyOf(number)) && number % 5 !== 0) hall.silent.add(number)

@@ -2,6 +2,7 @@
  * Runs the fallback (R18) alone against an adversary that controls the network, the clocks, crashes
  * and less than a third of the validators. Signatures are left out: the adversary only ever claims
  * steps of its own validators, and builds certificates from prepares that were really sent.
+ * @module-tag slow
  */
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'

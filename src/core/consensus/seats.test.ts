@@ -1,4 +1,7 @@
-/** Tests the queue for seats of rules 9 (R20). Where rules 8 differ, they are the control. */
+/**
+ * Tests the queue for seats of rules 9 (R20). Where rules 8 differ, they are the control.
+ * @module-tag slow
+ */
 import { describe, expect, it } from 'vitest'
 import { verifyZip215 } from '../crypto/ed25519.ts'
 import { cachedHex } from '../encoding/bytes.ts'
@@ -60,7 +63,7 @@ describe('a member that is away', () => {
     expect(turn - awakeFrom(turn, hall.network.genesis)).toBe(rules === 8 ? 37 : 13)
   })
 
-  it('keeps its turn through a glance at any moment before it', { tags: 'slow' }, () => {
+  it('keeps its turn through a glance at any moment before it', () => {
     for (const early of [44, 40, 38, 36, 30, 12, 10, 9, 8, 7, 6]) {
       const hall = smallHall()
       const [member, turn] = memberDueIn(hall, 44)
@@ -72,7 +75,7 @@ describe('a member that is away', () => {
     }
   })
 
-  it('keeps its place for longer than a waiting member’s heartbeat lasts', { tags: 'slow' }, () => {
+  it('keeps its place for longer than a waiting member’s heartbeat lasts', () => {
     const hall = new Hall({ committeeSize: 4, heartbeatTtl: 8 }).admit(70).mine(48)
     const [member, turn] = memberDueIn(hall, 180)
     mineTo(hall.stepAside([member]), awakeFrom(turn, hall.network.genesis)).silent.clear()
@@ -86,7 +89,7 @@ describe('a member that is away', () => {
     expect(firstVote(hall, member, turn + 36)).toBeNull()
   })
 
-  it('leaves the attendance list in the end', { tags: 'slow' }, () => {
+  it('leaves the attendance list in the end', () => {
     const hall = new Hall({ committeeSize: 4, heartbeatTtl: 4 }).admit(12).mine(12)
     expect(expectedAgents(hall.stepAside([5, 6]).mine(4).state)).toHaveLength(13)
     hall.mine(80 * 4 + 28)
@@ -94,14 +97,14 @@ describe('a member that is away', () => {
     expect(seatingOf(hall.state).held).toEqual([])
   })
 
-  it('delays nobody, although 260 of 300 are away', { tags: 'slow' }, () => {
+  it('delays nobody, although 260 of 300 are away', () => {
     const hall = new Hall().admit(299).mine(12).stepAside(range(40, 300)).mine(10)
     for (let block = 0; block < 24; block++) expect(hall.mine().validators).toHaveLength(32)
     expect(hall.validators.filter(number => number >= 40)).toEqual([])
     expect(seatingOf(hall.state).members).toBe(40)
   })
 
-  it('is in the witness from which a light node executes each block', { tags: 'slow' }, () => {
+  it('is in the witness from which a light node executes each block', () => {
     const hall = new Hall({ committeeSize: 4 }).admit(20).mine(8).stepAside(range(8, 16))
     let mostHeld = 0
     for (let block = 0; block < 40; block++) {
@@ -118,7 +121,7 @@ describe('a member that is away', () => {
   })
 })
 
-describe('a fair queue', { tags: 'slow' }, () => {
+describe('a fair queue', () => {
   it.each([
     [RULES_VERSION, true],
     [8, false]

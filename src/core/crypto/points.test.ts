@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { Point } from '@noble/ed25519'
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { Point, utils } from '@noble/ed25519'
 import { createHash } from 'node:crypto'
 import * as fc from 'fast-check'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import * as fc from 'fast-check'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { add, BASE, encode, encodings, L, multiply, SMALL_ORDER } from '../testing/edwards.ts'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { toHex } from './bytes.ts'
@@ -76,23 +77,19 @@ describe('canonical message encoding', () => {
     }
   )
 
-  it(
-    'decodes a message with one flipped bit either to a failure or to a value that re-encodes to the same bytes',
-    { tags: 'slow' },
-    async () => {
-      await fc.assert(
-        fc.property(fc.constantFrom(...NAMES), drawn, fc.nat(), (name, draw, seed) => {
-          const bytes = encodeAny(name, sampleOf(schemaOf(name), draw))
-          const bit = seed % (bytes.length * 8)
-          bytes[bit >> 3] = bytes[bit >> 3]! ^ (1 << (bit & 7))
-          const decoded = decodeMessage(bytes, NAMES)
-          if (decoded.ok) expect(toHex(encodeAny(decoded.value.kind, decoded.value.value))).toBe(toHex(bytes))
-          else expect(decoded.code).not.toBe('')
-        }),
-        { numRuns: 1000 }
-      )
-    }
-  )
+  it('decodes a message with one flipped bit either to a failure or to a value that re-encodes to the same bytes', async () => {
+    await fc.assert(
+      fc.property(fc.constantFrom(...NAMES), drawn, fc.nat(), (name, draw, seed) => {
+        const bytes = encodeAny(name, sampleOf(schemaOf(name), draw))
+        const bit = seed % (bytes.length * 8)
+        bytes[bit >> 3] = bytes[bit >> 3]! ^ (1 << (bit & 7))
+        const decoded = decodeMessage(bytes, NAMES)
+        if (decoded.ok) expect(toHex(encodeAny(decoded.value.kind, decoded.value.value))).toBe(toHex(bytes))
+        else expect(decoded.code).not.toBe('')
+      }),
+      { numRuns: 1000 }
+    )
+  })
 })
 
 describe('buffer ownership', () => {

@@ -1,6 +1,7 @@
 /**
  * Tests proofs of old blocks. The state no longer holds their records, only one Merkle root for
  * each era of 256 blocks.
+ * @module-tag slow
  */
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -199,7 +200,7 @@ describe('forged era proofs', () => {
     }
   })
 
-  it('rejects 4,000 randomly mutated proofs without throwing', { tags: 'slow' }, async () => {
+  it('rejects 4,000 randomly mutated proofs without throwing', async () => {
     const files = [chain.fileOf(old), chain.fileOf(record(4))]
     const known = files.map(file => jsonLeaves(file as unknown as Json).filter(({ value }) => isHex(value)))
     await fc.assert(

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
 import { FAMILIES } from '../families/registry.ts'
 import { AGENT_ACTIVE } from '../schema.ts'

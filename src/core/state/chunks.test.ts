@@ -1,6 +1,7 @@
 /**
  * Tests that a state survives being split and reassembled in any order, and that foreign or corrupt
  * data is rejected.
+ * @module-tag slow
  */
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -55,34 +56,30 @@ const refs = [...new Map(parts.manifest.chunkRefs.map(ref => [ref.root, ref])).v
 const multiElementRef = refs.find(({ count }) => count > 1)!
 
 describe('state chunks', () => {
-  it(
-    'reassembles a state from its chunks byte for byte, and finds the agents in the reassembled state',
-    { tags: 'slow' },
-    async () => {
-      await fc.assert(
-        fc.property(
-          fc.integer({ min: 0, max: 300 }),
-          fc.integer({ min: 0, max: 200 }),
-          fc.nat(1000),
-          (agents, plots, height) => {
-            const state = stateOf(agents, plots, height)
-            const joined = join(split(state), state.root)
-            expect(joined).toBeInstanceOf(WorldState)
-            const again = joined as WorldState
-            expect(again.encode()).toEqual(state.encode())
-            expect(again.root).toEqual(state.root)
-            if (agents > 0) expect(again.agent(taggedHash('agent', u32le(agents - 1)))?.nonce).toBe(agents - 1)
-            // The reassembled state can be edited, and the result has the same root as a decoded
-            // copy.
-            const edit = again.edit()
-            edit.treasury = 5n
-            expect(edit.finish().root).toEqual(WorldState.decode(edit.view.serialize(), new StateIndex()).root)
-          }
-        ),
-        { numRuns: 20 }
-      )
-    }
-  )
+  it('reassembles a state from its chunks byte for byte, and finds the agents in the reassembled state', async () => {
+    await fc.assert(
+      fc.property(
+        fc.integer({ min: 0, max: 300 }),
+        fc.integer({ min: 0, max: 200 }),
+        fc.nat(1000),
+        (agents, plots, height) => {
+          const state = stateOf(agents, plots, height)
+          const joined = join(split(state), state.root)
+          expect(joined).toBeInstanceOf(WorldState)
+          const again = joined as WorldState
+          expect(again.encode()).toEqual(state.encode())
+          expect(again.root).toEqual(state.root)
+          if (agents > 0) expect(again.agent(taggedHash('agent', u32le(agents - 1)))?.nonce).toBe(agents - 1)
+          // The reassembled state can be edited, and the result has the same root as a decoded
+          // copy.
+          const edit = again.edit()
+          edit.treasury = 5n
+          expect(edit.finish().root).toEqual(WorldState.decode(edit.view.serialize(), new StateIndex()).root)
+        }
+      ),
+      { numRuns: 20 }
+    )
+  })
 
   it('reassembles states whose lists end at or next to a chunk boundary', () => {
     for (const agents of [0, 1, 63, 64, 65, 127, 128, 129, 256, 1000])
@@ -145,7 +142,7 @@ describe('verification of manifests and chunks', () => {
     })
   })
 
-  it('rejects 10,000 mutated manifests and chunks', { tags: 'slow' }, async () => {
+  it('rejects 10,000 mutated manifests and chunks', async () => {
     const encodings = [parts.manifest.bytes, ...refs.map(({ root }) => parts.chunks.get(root)!)]
     const accepted: string[] = []
     await fc.assert(

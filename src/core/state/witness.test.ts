@@ -1,5 +1,5 @@
+/** @module-tag slow */
 import { beforeAll, describe, expect, it } from 'vitest'
-import { sampleOf } from '#scripts/test/tier'
 import { toHex } from '../encoding/bytes.ts'
 import type { BlockEntry } from '../chain/blockTree.ts'
 import { decode, encode } from '../encoding/codec.ts'
@@ -115,7 +115,7 @@ describe('block verification with a witness', () => {
   })
 
   // The ten seeds cover 10,000 corrupted witnesses in total.
-  it.each(sampleOf([1, 2, 3, 4, 5, 6, 7, 8, 9, 10], 1))(
+  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
     'rejects 1,000 corrupted witnesses with known error codes (seed %i)',
     seed => {
       const below = seededRandom(seed)

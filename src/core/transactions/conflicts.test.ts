@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
 import { compareBytes, toHex } from '../encoding/bytes.ts'
 import {

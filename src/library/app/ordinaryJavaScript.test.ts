@@ -1,4 +1,7 @@
-/** Compares applications with a reference that replays the accepted actions on plain objects. */
+/**
+ * Compares applications with a reference that replays the accepted actions on plain objects.
+ * @module-tag slow
+ */
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { START_CURSOR } from '#shared/apps/channels'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { freeze } from 'immer'
 import { describe, expect, it, vi } from 'vitest'
 import { stateToJson } from './stateJson.ts'

@@ -2,6 +2,7 @@
  * Checks that the status view and the Turns screen agree on whether a newly registered agent is
  * eligible to propose. At first, such an agent can propose only if all proposers chosen by the
  * lottery stay silent.
+ * @module-tag slow
  */
 import { expect, it } from 'vitest'
 import { VerificationCache } from '#core/crypto/verificationCache'

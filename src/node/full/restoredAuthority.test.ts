@@ -11,7 +11,7 @@ import { pauseView } from '../views/pauseView.ts'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFastVerifier() })
 
-it('a restored authority follows the others and signs nothing, even when they stop', { tags: 'costly' }, () => {
+it('a restored authority follows the others and signs nothing, even when they stop', { tags: 'slow' }, () => {
   const signer = signerAt(0)
   const cluster = new TestCluster({
     verify: check => verifier.verify(check),
@@ -44,7 +44,7 @@ it('a restored authority follows the others and signs nothing, even when they st
   expect(sign).not.toHaveBeenCalled()
 })
 
-it('a restored authority can prove its state to a light node at every height of an epoch', { tags: 'costly' }, () => {
+it('a restored authority can prove its state to a light node at every height of an epoch', { tags: 'slow' }, () => {
   const parameters = { authority: signerAt(0).publicKey, minCommittee: 1, epochLength: 3 }
   const cluster = new TestCluster({ verify: check => verifier.verify(check), founders: 1, parameters })
   const chains = new Map<number, ReturnType<TestStore['load']>>()

@@ -1,4 +1,7 @@
-/** Tests how a light node reports the outcome of its own transactions. */
+/**
+ * Tests how a light node reports the outcome of its own transactions.
+ * @module-tag slow
+ */
 import { describe, expect, it } from 'vitest'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
 import { equalBytes, toHex } from '#core/encoding/bytes'
 import { VerificationCache } from '#core/crypto/verificationCache'

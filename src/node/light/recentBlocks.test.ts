@@ -1,6 +1,7 @@
 /**
  * Tests that a light node sees social activity in recent blocks and can take part in it like a full
  * node.
+ * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
 import type { TransactionIntent } from '#shared/api'
@@ -125,18 +126,14 @@ describe('social activity on a light node', () => {
     })
   })
 
-  it(
-    'reports a transaction that the chain rejects, and still gets its next transaction into a block',
-    { tags: 'slow' },
-    () => {
-      const { light, submit, state } = createRoom()
-      submit({ kind: 'accept-alliance', alliance: 'ab'.repeat(32) }, 'phone')
-      submit(meme('not stuck'), 'phone')
-      light.run(140_000)
-      expect(light.core.account.journal.entries.map(({ outcome }) => outcome?.status)).toEqual(['failed', 'final'])
-      expect([...recentMemes(state())].map(({ creator }) => toHex(creator))).toEqual([PHONE])
-    }
-  )
+  it('reports a transaction that the chain rejects, and still gets its next transaction into a block', () => {
+    const { light, submit, state } = createRoom()
+    submit({ kind: 'accept-alliance', alliance: 'ab'.repeat(32) }, 'phone')
+    submit(meme('not stuck'), 'phone')
+    light.run(140_000)
+    expect(light.core.account.journal.entries.map(({ outcome }) => outcome?.status)).toEqual(['failed', 'final'])
+    expect([...recentMemes(state())].map(({ creator }) => toHex(creator))).toEqual([PHONE])
+  })
 
   it('penalises a peer that strips transactions from blocks', () => {
     const { light, phone, submit } = createRoom((peer, name, bytes) => {

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, it } from 'vitest'
 import { transactionRoot } from '#core/crypto/signing'
 import { VerificationCache } from '#core/crypto/verificationCache'

@@ -1,6 +1,7 @@
 /**
  * Tests how a node withstands a Byzantine peer that attacks its consensus rounds, its message
  * validation (ingress) or its catch-up.
+ * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
 import { toHex, u32le } from '#core/encoding/bytes'

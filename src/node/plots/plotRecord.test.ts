@@ -1,4 +1,7 @@
-/** Tests which plots are read when there is not enough time for all of them. */
+/**
+ * Tests which plots are read when there is not enough time for all of them.
+ * @module-tag slow
+ */
 import { describe, expect, it } from 'vitest'
 import { plotSeedAt } from '#agent/plotting'
 import { toHex } from '#core/encoding/bytes'

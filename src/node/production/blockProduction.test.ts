@@ -1,6 +1,7 @@
 /**
  * Follows a block from the mempool to every node, both in rooms where all validators propose
  * simultaneously and in rooms where they propose in rank order.
+ * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
 import { equalBytes, toHex } from '#core/encoding/bytes'
@@ -297,57 +298,53 @@ describe('block contents', () => {
 })
 
 describe('block propagation', () => {
-  it(
-    'the proposer of a large block announces only the header, and serves the body on request even after the block is final',
-    { tags: 'slow' },
-    () => {
-      const cluster = createCluster(4)
-      const asked: { node: number; to: string; hash: string }[] = []
-      const give = cluster.give.bind(cluster)
-      cluster.give = (node, input) => {
-        const effects = give(node, input)
-        for (const effect of effects) {
-          if (effect.type !== 'request' || effect.message.kind !== 'bodiesRequest') continue
-          const message = decodeMessage(messageBytes(effect.message), ['bodiesRequest'])
-          if (message.ok)
-            for (const hash of message.value.value.hashes) asked.push({ node, to: effect.to, hash: toHex(hash) })
-        }
-        return effects
+  it('the proposer of a large block announces only the header, and serves the body on request even after the block is final', () => {
+    const cluster = createCluster(4)
+    const asked: { node: number; to: string; hash: string }[] = []
+    const give = cluster.give.bind(cluster)
+    cluster.give = (node, input) => {
+      const effects = give(node, input)
+      for (const effect of effects) {
+        if (effect.type !== 'request' || effect.message.kind !== 'bodiesRequest') continue
+        const message = decodeMessage(messageBytes(effect.message), ['bodiesRequest'])
+        if (message.ok)
+          for (const hash of message.value.value.hashes) asked.push({ node, to: effect.to, hash: toHex(hash) })
       }
-      cluster.run(INTERVAL_MS - 200)
-      for (const node of [0, 1, 2, 3])
-        for (let i = 0; i < 60; i++) cluster.submit(node, transferOf(signerAt((node + 1) % 4).publicKey, 1n, 1n))
-      cluster.run(2 * INTERVAL_MS)
-      const [final] = cluster.finals(0)
-      const announced = publishedMessages(cluster, 'announce').find(
-        ({ value }) => toHex(blockHash(cluster.network.networkId, value.header)) === final
-      )!
-      const { header, body } = announced.value
-      expect(body).toEqual([])
-      expect([header.height, header.timestamp, toHex(header.proposer)]).toEqual([
-        1,
-        TEST_TIME + INTERVAL_MS,
-        toHex(signerAt(announced.node).publicKey)
-      ])
-      const askers = asked.filter(({ hash }) => hash === final)
-      expect(askers.map(({ node }) => node).sort()).toEqual(cluster.others(announced.node))
-      expect(new Set(askers.map(({ to }) => to))).toEqual(new Set([String(announced.node)]))
-      for (const core of cluster.cores) expect(core.tree.get(final!)!.transactions!.length).toBeGreaterThan(100)
-      // The proposer still serves the body some time after the block became final.
-      const hashes = [header].map(each => blockHash(cluster.network.networkId, each))
-      const [reply] = cluster.give(announced.node, {
-        type: 'request',
-        id: 1e6,
-        from: '9',
-        message: { kind: 'bodiesRequest', value: { hashes } } as never
-      })
-      const answer = reply?.type === 'reply' ? decodeMessage(messageBytes(reply.message), ['bodiesReply']) : null
-      expect(
-        answer?.ok === true &&
-          answer.value.value.blocks.map(block => toHex(blockHash(cluster.network.networkId, block.header)))
-      ).toEqual([final])
+      return effects
     }
-  )
+    cluster.run(INTERVAL_MS - 200)
+    for (const node of [0, 1, 2, 3])
+      for (let i = 0; i < 60; i++) cluster.submit(node, transferOf(signerAt((node + 1) % 4).publicKey, 1n, 1n))
+    cluster.run(2 * INTERVAL_MS)
+    const [final] = cluster.finals(0)
+    const announced = publishedMessages(cluster, 'announce').find(
+      ({ value }) => toHex(blockHash(cluster.network.networkId, value.header)) === final
+    )!
+    const { header, body } = announced.value
+    expect(body).toEqual([])
+    expect([header.height, header.timestamp, toHex(header.proposer)]).toEqual([
+      1,
+      TEST_TIME + INTERVAL_MS,
+      toHex(signerAt(announced.node).publicKey)
+    ])
+    const askers = asked.filter(({ hash }) => hash === final)
+    expect(askers.map(({ node }) => node).sort()).toEqual(cluster.others(announced.node))
+    expect(new Set(askers.map(({ to }) => to))).toEqual(new Set([String(announced.node)]))
+    for (const core of cluster.cores) expect(core.tree.get(final!)!.transactions!.length).toBeGreaterThan(100)
+    // The proposer still serves the body some time after the block became final.
+    const hashes = [header].map(each => blockHash(cluster.network.networkId, each))
+    const [reply] = cluster.give(announced.node, {
+      type: 'request',
+      id: 1e6,
+      from: '9',
+      message: { kind: 'bodiesRequest', value: { hashes } } as never
+    })
+    const answer = reply?.type === 'reply' ? decodeMessage(messageBytes(reply.message), ['bodiesReply']) : null
+    expect(
+      answer?.ok === true &&
+        answer.value.value.blocks.map(block => toHex(blockHash(cluster.network.networkId, block.header)))
+    ).toEqual([final])
+  })
 
   it("when the first-ranked proposer is offline, a node fetches only the second-ranked block's body and votes for it in time", async () => {
     const cluster = createCluster(4)

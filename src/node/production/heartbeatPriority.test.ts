@@ -1,4 +1,7 @@
-/** Tests R9: staying in the validator set must not depend on outbidding other senders. */
+/**
+ * Tests R9: staying in the validator set must not depend on outbidding other senders.
+ * @module-tag slow
+ */
 import { describe, expect, it } from 'vitest'
 import { DEFAULT_CONFIG } from '#agent/config/config'
 import { bodyBytesOf, CHAIN_LIMITS } from '#core/chain/execute'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
 import { encodeParameters } from '#core/families/vision/parameters'

@@ -1,4 +1,7 @@
-/** Tests that the block reward shown in the status matches what the chain pays. */
+/**
+ * Tests that the block reward shown in the status matches what the chain pays.
+ * @module-tag slow
+ */
 import { describe, expect, it } from 'vitest'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createSyncVerifier } from '#core/crypto/verifier'

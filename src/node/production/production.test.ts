@@ -1,6 +1,7 @@
 /**
  * Tests block production in a real node: configuration, script decisions and the trace of each
  * attempt.
+ * @module-tag slow
  */
 import { describe, expect, it, vi } from 'vitest'
 import type { ProducerConfig } from '#agent/config/config'

@@ -1,6 +1,7 @@
 /**
  * Tests memes and alliances on a cluster of real nodes, from the user's request to every node's
  * views.
+ * @module-tag slow
  */
 import { beforeEach, describe, expect, it } from 'vitest'
 import type { TransactionIntent } from '#shared/api'
@@ -105,33 +106,29 @@ describe('memes', () => {
     expect(submit(1, { kind: 'meme', draft, attach: false })).toBe('already-published')
   })
 
-  it(
-    'asks a peer only once for the block of a meme that is older than the node’s snapshot',
-    { tags: 'slow' },
-    async () => {
-      const draft = draftOf('older than you')
-      expect(submit(0, { kind: 'meme', draft, attach: false })).toBeNull()
-      cluster.run(200_000)
-      const core = cluster.cores[1]!
-      const asked: number[] = []
-      const gallery = (has: boolean) =>
-        new Gallery(core, { range: async () => [] }, async height => {
-          asked.push(height)
-          const [stored] = await storedBlocks(0, height, 1)
-          const block = decode(Block, stored!.bytes)
-          return has && block.ok ? { block: block.value, parent: null, notarisation: null, finalisation: null } : null
-        })
-      const [served, unserved] = [gallery(true), gallery(false)]
-      for (const each of [served, served])
-        expect(await each.page(null)).toMatchObject({
-          value: { memes: [{ content: draft.content, caption: 'so true' }] }
-        })
-      expect(asked).toHaveLength(1)
-      for (const each of [unserved, unserved])
-        expect(await each.page(null)).toMatchObject({ value: { memes: [{ content: null }] } })
-      expect(asked).toHaveLength(2)
-    }
-  )
+  it('asks a peer only once for the block of a meme that is older than the node’s snapshot', async () => {
+    const draft = draftOf('older than you')
+    expect(submit(0, { kind: 'meme', draft, attach: false })).toBeNull()
+    cluster.run(200_000)
+    const core = cluster.cores[1]!
+    const asked: number[] = []
+    const gallery = (has: boolean) =>
+      new Gallery(core, { range: async () => [] }, async height => {
+        asked.push(height)
+        const [stored] = await storedBlocks(0, height, 1)
+        const block = decode(Block, stored!.bytes)
+        return has && block.ok ? { block: block.value, parent: null, notarisation: null, finalisation: null } : null
+      })
+    const [served, unserved] = [gallery(true), gallery(false)]
+    for (const each of [served, served])
+      expect(await each.page(null)).toMatchObject({
+        value: { memes: [{ content: draft.content, caption: 'so true' }] }
+      })
+    expect(asked).toHaveLength(1)
+    for (const each of [unserved, unserved])
+      expect(await each.page(null)).toMatchObject({ value: { memes: [{ content: null }] } })
+    expect(asked).toHaveLength(2)
+  })
 
   it("does not gossip a meme reserved for its creator's own block until that block is proposed", async () => {
     expect(submit(2, { kind: 'meme', draft: draftOf('patience'), attach: true })).toBeNull()

@@ -1,6 +1,7 @@
 /**
  * Tests the social agent on real nodes: what it observes, how it reacts and which configuration it
  * follows.
+ * @module-tag slow
  */
 import { beforeEach, describe, expect, it } from 'vitest'
 import { DEFAULT_CONFIG } from '#agent/config/config'
@@ -94,25 +95,21 @@ describe('interaction with validators', () => {
 })
 
 describe('trust and influence', () => {
-  it(
-    "every node shows the same trust between agents, and the agents' influence changes over time",
-    { tags: 'slow' },
-    () => {
-      for (let node = 0; node < NODES; node++) configure(node, configOf())
-      const before = cluster.cores.map(core =>
-        new SocialViewCache(core).view().influence.map(({ publicKey, influence }) => [publicKey, influence])
-      )
-      runAgents(60_000)
-      cluster.run(6000)
-      const views = cluster.cores.map(core => new SocialViewCache(core).view())
-      const relations = (view: (typeof views)[number]) =>
-        view.trust.map(({ from, to, trust }) => `${from}>${to}: ${trust}`).sort()
-      expect(relations(views[0]!).length).toBeGreaterThan(3)
-      expect(new Set(views[0]!.trust.map(({ from }) => from)).size).toBe(NODES)
-      for (const view of views) expect(relations(view)).toEqual(relations(views[0]!))
-      expect(views[0]!.influence.map(({ publicKey, influence }) => [publicKey, influence])).not.toEqual(before[0])
-    }
-  )
+  it("every node shows the same trust between agents, and the agents' influence changes over time", () => {
+    for (let node = 0; node < NODES; node++) configure(node, configOf())
+    const before = cluster.cores.map(core =>
+      new SocialViewCache(core).view().influence.map(({ publicKey, influence }) => [publicKey, influence])
+    )
+    runAgents(60_000)
+    cluster.run(6000)
+    const views = cluster.cores.map(core => new SocialViewCache(core).view())
+    const relations = (view: (typeof views)[number]) =>
+      view.trust.map(({ from, to, trust }) => `${from}>${to}: ${trust}`).sort()
+    expect(relations(views[0]!).length).toBeGreaterThan(3)
+    expect(new Set(views[0]!.trust.map(({ from }) => from)).size).toBe(NODES)
+    for (const view of views) expect(relations(view)).toEqual(relations(views[0]!))
+    expect(views[0]!.influence.map(({ publicKey, influence }) => [publicKey, influence])).not.toEqual(before[0])
+  })
 })
 
 describe('updates from other agents', () => {
@@ -154,7 +151,7 @@ describe('updates from other agents', () => {
   })
 })
 
-describe('an alliance that has been broken', { tags: 'slow' }, () => {
+describe('an alliance that has been broken', () => {
   const socialOf = (node: number) => new SocialViewCache(cluster.cores[node]!).view()
   const isOffer = (intent: TransactionIntent) => intent.kind === 'propose-alliance'
 
@@ -227,7 +224,7 @@ describe('moods of the emotional personality', () => {
     return found
   }
 
-  it('the agent is happy for four blocks after the chain records a high-quality meme', { tags: 'slow' }, () => {
+  it('the agent is happy for four blocks after the chain records a high-quality meme', () => {
     for (let node = 0; node < NODES; node++)
       configure(node, configOf({ meme: { creationStrategy: 'adaptive' }, social: { allianceFormation: false } }))
     runAgents(60_000)

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it, vi } from 'vitest'
 import { MemoryDatabase, MemoryStore } from '#platform/memoryStore'
 import type { VoteRow } from '#core/consensus/voteGuard'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
 import { fromHex, toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
@@ -65,25 +66,21 @@ describe('ArrivalLog', () => {
     await stop()
   })
 
-  it(
-    'returns only the blocks updated since a given time, and lists no new votes from a node that has stopped',
-    { tags: 'slow' },
-    async () => {
-      const { clock, nodes, log, stop } = await room()
-      await clock.runFor(15_000)
-      await nodes[3]!.stop()
-      const since = clock.now() + 1
-      await clock.runFor(20_000)
-      const changed = log.history(since, clock.now()).blocks
-      expect(changed.length).toBeGreaterThan(0)
-      expect(changed.length).toBeLessThan(log.history(0, clock.now()).blocks.length)
-      const silent = toHex(publicKeys[3]!)
-      const newBlocks = changed.filter(({ at }) => at >= since)
-      expect(newBlocks.flatMap(({ votes }) => votes).filter(({ voter }) => voter === silent)).toEqual([])
-      expect(newBlocks.some(({ finalAt }) => finalAt !== null)).toBe(true)
-      await stop()
-    }
-  )
+  it('returns only the blocks updated since a given time, and lists no new votes from a node that has stopped', async () => {
+    const { clock, nodes, log, stop } = await room()
+    await clock.runFor(15_000)
+    await nodes[3]!.stop()
+    const since = clock.now() + 1
+    await clock.runFor(20_000)
+    const changed = log.history(since, clock.now()).blocks
+    expect(changed.length).toBeGreaterThan(0)
+    expect(changed.length).toBeLessThan(log.history(0, clock.now()).blocks.length)
+    const silent = toHex(publicKeys[3]!)
+    const newBlocks = changed.filter(({ at }) => at >= since)
+    expect(newBlocks.flatMap(({ votes }) => votes).filter(({ voter }) => voter === silent)).toEqual([])
+    expect(newBlocks.some(({ finalAt }) => finalAt !== null)).toBe(true)
+    await stop()
+  })
 
   it('retains the last ten minutes of blocks, but no more than the maximum number of blocks', () => {
     const log = new ArrivalLog(new Uint8Array(32), START)

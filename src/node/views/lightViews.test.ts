@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
 import { ROLE_LIGHT, VOTE_FINALISE, VOTE_NOTARISE } from '#core/schema'
 import { Narrator } from './narrator.ts'

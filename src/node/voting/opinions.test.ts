@@ -1,6 +1,7 @@
 /**
  * Uses complete nodes to test the effects of a personality (R8). Its only effects are that the node
  * publishes its opinions of blocks and delays its own votes.
+ * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
@@ -148,18 +149,14 @@ describe('validators’ opinions of blocks (R8)', () => {
     expect(rejecting.events.flat().filter(({ kind }) => kind === 'evidence' || kind === 'abstained')).toEqual([])
   })
 
-  it(
-    'keeps finalising blocks even when every validator dislikes the blocks of all the others',
-    { tags: 'slow' },
-    () => {
-      const allRejecting = createCluster(4, () => INSATIABLE)
-      allRejecting.run(120_000)
-      expect(allRejecting.cores[0]!.tree.final.height).toBeGreaterThanOrEqual(6)
-      expectOneChain(allRejecting)
-      const rejected = opinionsIn(allRejecting).filter(({ value }) => value.verdict !== VERDICT_APPROVE)
-      expect(rejected.length).toBeGreaterThan(6)
-    }
-  )
+  it('keeps finalising blocks even when every validator dislikes the blocks of all the others', () => {
+    const allRejecting = createCluster(4, () => INSATIABLE)
+    allRejecting.run(120_000)
+    expect(allRejecting.cores[0]!.tree.final.height).toBeGreaterThanOrEqual(6)
+    expectOneChain(allRejecting)
+    const rejected = opinionsIn(allRejecting).filter(({ value }) => value.verdict !== VERDICT_APPROVE)
+    expect(rejected.length).toBeGreaterThan(6)
+  })
 
   it('does not count a validator’s opinion of a block as a vote or as a sign that the validator is online', () => {
     const core = createCluster(4, () => undefined).cores[0]!

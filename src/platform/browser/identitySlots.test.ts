@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import 'fake-indexeddb/auto'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { databaseName } from './databaseName.ts'
@@ -137,7 +138,7 @@ describe('the stored identity (slot) of a killed or frozen tab', () => {
     expect(locks.attempts).toBe(3)
   })
 
-  it('is reported as lost to the frozen tab after another tab has taken over the lease', { tags: 'slow' }, async () => {
+  it('is reported as lost to the frozen tab after another tab has taken over the lease', async () => {
     vi.stubGlobal('navigator', {})
     const lost = new Promise<void>(resolve => void take(resolve))
     await vi.waitFor(() => expect(open).toHaveLength(1))

@@ -4,7 +4,7 @@ import type { RtcFacade } from './rtcFacade.ts'
 import type { ToPage, ToWorker } from './rtcProtocol.ts'
 
 /**
- * Tests the worker's half of the WebRTC bridge against a scripted page. e2e/network.spec.ts tests
+ * Tests the worker's half of the WebRTC bridge against a scripted page. e2e/connection/network.spec.ts tests
  * both halves on real connections.
  */
 describe('the WebRTC facade', () => {

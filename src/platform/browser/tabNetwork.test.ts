@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { networkContract } from '../contract/networkContract.ts'
 import { peerIdOfPublicKey } from '#node/peerIds'
 import { TabNetwork } from './tabNetwork.ts'

@@ -1,5 +1,5 @@
+/** @module-tag slow */
 import { beforeAll, describe, expect, it } from 'vitest'
-import { sampleOf } from '#scripts/test/tier'
 import { loopLineOf } from './loopLine.ts'
 import { openSandbox } from './quickjs.ts'
 
@@ -21,7 +21,7 @@ describe('the line of an endless loop', () => {
   let sandbox
   beforeAll(async () => (sandbox = await openSandbox()))
 
-  it.each(sampleOf(LOOPS, 2))('is inside %j, whichever step uses up the fuel', loop => {
+  it.each(LOOPS)('is inside %j, whichever step uses up the fuel', loop => {
     for (const before of CODE_BEFORE)
       // One more call moves the last step between a call and the jump back.
       for (const extraCall of ['', 'Math.abs(0)']) {

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { Worker } from 'node:worker_threads'
 import { readFileSync } from 'node:fs'
 import { afterAll, describe, expect, it } from 'vitest'
@@ -219,19 +220,15 @@ describe('the memory limit', () => {
     expect(sandbox.run(scriptRetaining(32, `new ArrayBuffer(${MIB / 4})`), VIEW).result).toMatchObject(OUT_OF_MEMORY)
   })
 
-  it(
-    'leaves the same memory available after many calls, even if those calls leak memory',
-    { tags: 'slow' },
-    async () => {
-      const sandbox = await openSandbox()
-      const leakyScript = `const cycle = { data: new ArrayBuffer(${3 * MIB}) }; cycle.self = cycle
+  it('leaves the same memory available after many calls, even if those calls leak memory', async () => {
+    const sandbox = await openSandbox()
+    const leakyScript = `const cycle = { data: new ArrayBuffer(${3 * MIB}) }; cycle.self = cycle
       function decide() { Promise.resolve(new ArrayBuffer(${3 * MIB})).then(() => {}); return true }`
-      for (let call = 0; call < 30; call++) expect(resultOf(sandbox.run(leakyScript, VIEW))).toBe(true)
-      for (const [, source] of [...GREEDY, ...GREEDY])
-        expect(sandbox.run(source!, VIEW).result).toMatchObject(OUT_OF_MEMORY)
-      expect(resultOf(sandbox.run(scriptRetaining(31, `new ArrayBuffer(${MIB / 4})`), VIEW))).toBe(31)
-    }
-  )
+    for (let call = 0; call < 30; call++) expect(resultOf(sandbox.run(leakyScript, VIEW))).toBe(true)
+    for (const [, source] of [...GREEDY, ...GREEDY])
+      expect(sandbox.run(source!, VIEW).result).toMatchObject(OUT_OF_MEMORY)
+    expect(resultOf(sandbox.run(scriptRetaining(31, `new ArrayBuffer(${MIB / 4})`), VIEW))).toBe(31)
+  })
 
   it('reports the line of a single allocation that is too large', async () => {
     const { result } = (await openSandbox()).run(`function decide() {\n  return new ArrayBuffer(${9 * MIB})\n}`, VIEW)

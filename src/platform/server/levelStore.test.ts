@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { spawn } from 'node:child_process'
 import { cp, mkdtemp, readdir, rename, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -43,7 +44,7 @@ const WRITER_SCRIPT = `
 `
 
 describe('LevelStore', () => {
-  it('keeps every acknowledged write and no partial write after kill -9', { tags: 'slow' }, async () => {
+  it('keeps every acknowledged write and no partial write after kill -9', async () => {
     const directory = join(root, 'killed')
     const writer = spawn(process.execPath, ['--input-type=module', '-e', WRITER_SCRIPT, directory], {
       stdio: ['ignore', 'pipe', 'inherit']

@@ -1,8 +1,8 @@
 /**
  * Tests the checkers: each must detect its deliberate bugs, on a seed that passes without the bug.
+ * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
-import { sampleOf } from '#scripts/test/tier'
 import { DEFAULT_CONFIG } from '#agent/config/config'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
 import { planFaults } from '../faults/faultPlan.ts'
@@ -27,14 +27,14 @@ function violatedWithoutBug(overrides: Parameters<typeof violatedInvariant>[1]):
 }
 
 describe('invariant checkers', () => {
-  it('S1: detect conflicting final blocks when more than a third of the nodes are Byzantine', { tags: 'slow' }, () => {
+  it('S1: detect conflicting final blocks when more than a third of the nodes are Byzantine', () => {
     expect(
       findViolatingSeed(platform, 30, { ...FAULT_FREE, byzantine: 2, liars: ['equivocate'], virtualMs: 60_000 }, 23)
         ?.invariant
     ).toBe('S1')
   })
 
-  it('L1: detect a stall after the network has healed, even if finality has since resumed', { tags: 'slow' }, () => {
+  it('L1: detect a stall after the network has healed, even if finality has since resumed', () => {
     const scenario = faultFreeScenario({ seed: 1, virtualMs: 200_000 })
     const partitionedUntil = (until: number) =>
       new Simulation(scenario, platform, {}, [{ kind: 'partition', left: [0, 1], oneWay: false, at: 60_000, until }])
@@ -44,7 +44,7 @@ describe('invariant checkers', () => {
     expect(partitionedUntil(62_000).run().minFinalHeight).toBeGreaterThan(80)
   })
 
-  it('L2: detect a transaction that is never included in a block', { tags: 'slow' }, () => {
+  it('L2: detect a transaction that is never included in a block', () => {
     const simulation = new Simulation(faultyScenario({ seed: 1 }), platform)
     simulation.runUntil(SIM_EPOCH_MS + simulation.scenario.healAtMs)
     for (const { index } of simulation.nodes)
@@ -52,7 +52,7 @@ describe('invariant checkers', () => {
     expect(() => simulation.run()).toThrow(/^L2/)
   })
 
-  it.each(sampleOf(MUTANTS, 1).map(mutant => [mutant.name, mutant.breaks, mutant] as const))(
+  it.each(MUTANTS.map(mutant => [mutant.name, mutant.breaks, mutant] as const))(
     'catch the deliberate bug "%s" (%s) in a run that passes without the bug',
     (_, __, mutant) => {
       const found = findViolatingSeed(platform, mutant.seeds ?? 20, { mutant, ...mutant.scenario }, mutant.seenWith)
@@ -61,7 +61,7 @@ describe('invariant checkers', () => {
     }
   )
 
-  it('report the same violated invariant after a failing run has been minimised', { tags: 'slow' }, () => {
+  it('report the same violated invariant after a failing run has been minimised', () => {
     const mutant = MUTANTS.find(({ name }) => name === 'half-quorum')!
     const { seed, invariant } = findViolatingSeed(platform, mutant.seeds ?? 20, { mutant })!
     const original = faultyScenario({ seed, mutant })

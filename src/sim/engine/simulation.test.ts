@@ -1,6 +1,7 @@
 /**
  * Tests that a simulated run depends only on its seed, and not on logging or on sharing work
  * between nodes.
+ * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
@@ -76,36 +77,32 @@ describe('Simulation', () => {
     expect(logged.checkers.hashAt(final.h as number)?.startsWith(final.hash as string)).toBe(true)
   })
 
-  it(
-    'verifies each distinct signature only once, and sharing decoded messages between nodes does not change the run',
-    { tags: 'slow' },
-    () => {
-      const verified: string[] = []
-      const counting = {
-        verify: (check: Parameters<typeof fast.verify>[0]) => {
-          verified.push(toHex(check.publicKey) + toHex(check.signature) + toHex(check.message))
-          return fast.verify(check)
-        }
+  it('verifies each distinct signature only once, and sharing decoded messages between nodes does not change the run', () => {
+    const verified: string[] = []
+    const counting = {
+      verify: (check: Parameters<typeof fast.verify>[0]) => {
+        verified.push(toHex(check.publicKey) + toHex(check.signature) + toHex(check.message))
+        return fast.verify(check)
       }
-      const shared = new Simulation(faultyScenario({ seed: 8, nodes: 7, byzantine: 2 }), {
-        ...platform,
-        fastVerify: counting
-      })
-      shared.runUntil(SIM_EPOCH_MS + 40_000)
-      expect(new Set(verified).size).toBe(verified.length)
-      expect(shared.work.signaturesVerified).toBe(verified.length)
-      expect(shared.work.deliveries).toBeGreaterThan(3 * shared.work.distinctMessages)
-      const unshared = new Simulation(faultyScenario({ seed: 8, nodes: 7, byzantine: 2 }), {
-        ...platform,
-        shareMessages: false
-      })
-      unshared.runUntil(SIM_EPOCH_MS + 40_000)
-      // The result is the same whether nodes share decoded messages or decode their own copies.
-      expect(unshared.result()).toEqual(shared.result())
     }
-  )
+    const shared = new Simulation(faultyScenario({ seed: 8, nodes: 7, byzantine: 2 }), {
+      ...platform,
+      fastVerify: counting
+    })
+    shared.runUntil(SIM_EPOCH_MS + 40_000)
+    expect(new Set(verified).size).toBe(verified.length)
+    expect(shared.work.signaturesVerified).toBe(verified.length)
+    expect(shared.work.deliveries).toBeGreaterThan(3 * shared.work.distinctMessages)
+    const unshared = new Simulation(faultyScenario({ seed: 8, nodes: 7, byzantine: 2 }), {
+      ...platform,
+      shareMessages: false
+    })
+    unshared.runUntil(SIM_EPOCH_MS + 40_000)
+    // The result is the same whether nodes share decoded messages or decode their own copies.
+    expect(unshared.result()).toEqual(shared.result())
+  })
 
-  it('shares one verification cache among fifty nodes', { tags: 'slow' }, () => {
+  it('shares one verification cache among fifty nodes', () => {
     const simulation = new Simulation(
       faultFreeScenario({ seed: 1, nodes: 50, byzantine: 0, transfersPerMinute: 0, socialPerMinute: 0 }),
       platform

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
 import { MEMBERSHIP_INVITED } from '#core/consensus/validatorSet'
 import { MODEL_VRF } from '../engine/modelVrf.ts'
@@ -71,7 +72,6 @@ it.each([
   ['vision', 117]
 ])(
   'a stalled room recovers promptly even if an earlier recovery attempt has left some validators abstaining (%s family, seed %i)',
-  { tags: 'slow' },
   (family, seed) => {
     const { scenario, plan } = roomMixRun({ ...options, family, seed, byzantine: 0 })
     const simulation = new Simulation(scenario, { vrf: MODEL_VRF, trustOwn: true }, {}, plan)
@@ -79,22 +79,18 @@ it.each([
   }
 )
 
-it(
-  'R10: a sole validator that proposes before its slot does not move room time (seed 78876744)',
-  { tags: 'slow' },
-  () => {
-    const { scenario, plan } = roomMixRun({
-      ...options,
-      family: 'vision',
-      mode: 1,
-      nodes: 7,
-      seed: 78_876_744,
-      byzantine: 0
-    })
-    const simulation = new Simulation(scenario, { vrf: MODEL_VRF, trustOwn: true }, {}, plan)
-    expect(() => simulation.runUntil(simulation.now + 150_000)).not.toThrow()
-  }
-)
+it('R10: a sole validator that proposes before its slot does not move room time (seed 78876744)', () => {
+  const { scenario, plan } = roomMixRun({
+    ...options,
+    family: 'vision',
+    mode: 1,
+    nodes: 7,
+    seed: 78_876_744,
+    byzantine: 0
+  })
+  const simulation = new Simulation(scenario, { vrf: MODEL_VRF, trustOwn: true }, {}, plan)
+  expect(() => simulation.runUntil(simulation.now + 150_000)).not.toThrow()
+})
 
 it('ends a run in which a lone authority has lost blocks that no other node has (seed 247983837)', () => {
   const { scenario, plan } = roomMixRun({ ...options, nodes: 5, seed: 247_983_837, byzantine: 0, rules: 9 })

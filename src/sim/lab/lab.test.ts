@@ -95,7 +95,7 @@ describe('LabRun', () => {
     ['corrupted', { do: 'change', message: VOTE }, { fate: 'changed' }]
   ])(
     'when one message is %s, all earlier messages and the latencies of all other messages stay the same',
-    { tags: 'costly' },
+    { tags: 'slow' },
     async (_, act, expected) => {
       const [before, after] = [messagesOf(await play({})), messagesOf(await play({ acts: [act] }))]
       const affected = after.find(({ name }) => name === NAME)!
@@ -143,7 +143,7 @@ describe('LabRun', () => {
     ).toBe(true)
   })
 
-  it('shows that other nodes record evidence when a node equivocates', { tags: 'costly' }, async () => {
+  it('shows that other nodes record evidence when a node equivocates', { tags: 'slow' }, async () => {
     const piece = await play({ acts: [{ do: 'lie', node: 3, at: 1000, how: 'two' }] })
     expect(eventsOf(piece).some(({ mark, node }) => mark === 'evidence' && node !== 3)).toBe(true)
   })

@@ -1,5 +1,5 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
-import { sampleOf } from '#scripts/test/tier'
 import { PIECE_MS, digestHorizonMs } from '#shared/lab/lab'
 import { parseLabLink } from '#shared/lab/labLink'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
@@ -28,7 +28,7 @@ async function digestInWorker(link: string): Promise<string> {
 }
 
 describe('lab links', () => {
-  it.each(sampleOf(SEEDS, 3))(
+  it.each(SEEDS)(
     'a shared link to a simulated run gives the same run fingerprint in the terminal and in a page’s worker (seed %i)',
     async seed => {
       const link = randomLabLink(seed)

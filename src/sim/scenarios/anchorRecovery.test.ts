@@ -27,9 +27,9 @@ function loseAndResume(members, gone, changes = {}) {
 describe('a room whose members vanish without a goodbye', () => {
   it.each([5, 7, 11, 12])('resumes when they are %i of 12', gone => loseAndResume(13, gone))
 
-  it.each([12, 18, 27])('resumes when they are %i of 30', { tags: 'costly' }, gone => loseAndResume(31, gone))
+  it.each([12, 18, 27])('resumes when they are %i of 30', { tags: 'slow' }, gone => loseAndResume(31, gone))
 
-  it.each([12, 19, 20])('resumes when they are %i of 20, who take turns on 8 seats', { tags: 'costly' }, gone =>
+  it.each([12, 19, 20])('resumes when they are %i of 20, who take turns on 8 seats', { tags: 'slow' }, gone =>
     loseAndResume(21, gone, { committeeSize: 8 })
   )
 

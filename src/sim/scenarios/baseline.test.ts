@@ -2,6 +2,7 @@
  * Pins simulator histories, so that a refactoring cannot change behaviour unnoticed. After a
  * deliberate change, `UPDATE_VECTORS=1 npx vitest run src/sim/scenarios/baseline.test.ts` records
  * them again.
+ * @module-tag slow
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'

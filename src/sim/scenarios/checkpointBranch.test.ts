@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, it } from 'vitest'
 import { defaultRoom, range } from '../testing/defaultRoom.ts'
 
@@ -36,7 +37,7 @@ it('a node fetches the missing ancestors of a recovery checkpoint’s block even
   expect(room.height(1)).toBeGreaterThan(room.checkpoints[0])
 })
 
-it('a node asks the peer that supplied a block for its parent, although most peers lack it', { tags: 'slow' }, () => {
+it('a node asks the peer that supplied a block for its parent, although most peers lack it', () => {
   const room = roomWithPrivateBranch(7, range(4, 6))
   const { tree } = room.core(0)
   const branch = new Set(tree.path(tree.final, room.core(0).head()).map(({ hash }) => hash))

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, it } from 'vitest'
 import { storedCheckpointHeight } from '#node/runtime/blocks/storedCheckpoint'
 import { chainView } from '#node/views/nodeViews'

@@ -1,4 +1,7 @@
-/** Tests that a passing delay, which makes the others' clocks appear late, leaves no lasting error in room time. */
+/**
+ * Tests that a passing delay, which makes the others' clocks appear late, leaves no lasting error in room time.
+ * @module-tag slow
+ */
 import { expect, it } from 'vitest'
 import { VerificationCache } from '#core/crypto/verificationCache'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'

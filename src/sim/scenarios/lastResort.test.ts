@@ -1,6 +1,7 @@
 /**
  * Tests that a room keeps finalising when no remaining node meets the consensus family's conditions
  * for proposing (R1).
+ * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'

@@ -1,4 +1,7 @@
-/** Tests rooms of phones that step aside, are suspended and wake (R13, R14, R20). */
+/**
+ * Tests rooms of phones that step aside, are suspended and wake (R13, R14, R20).
+ * @module-tag slow
+ */
 import { describe, expect, it } from 'vitest'
 import { cachedHex } from '#core/encoding/bytes'
 import { AGENT_ACTIVE, AGENT_LEFT } from '#core/schema'
@@ -49,7 +52,7 @@ describe('phones that step aside', () => {
     ).toEqual([])
   })
 
-  it('can be suspended at any moment of the goodbye, and of the return', { tags: 'slow' }, () => {
+  it('can be suspended at any moment of the goodbye, and of the return', () => {
     for (const ms of [0, 1, 3, 8, 20, 45, 90, 150, 400, 900, 1800, 2600]) {
       const plan = range(1, 4).flatMap(node => [
         ...lock(node, 23.95, 40, ms),
@@ -170,7 +173,7 @@ describe('R13: goodbyes and releases that cross', () => {
   })
 })
 
-describe('a hall that wakes', { tags: 'slow' }, () => {
+describe('a hall that wakes', () => {
   it('without an anchor resumes as soon as that is proven, although phones keep waking one by one', () => {
     const plan = range(1, 14).map(node => sleep(node, 30, 60 + 4 * node))
     const room = roomWith(15, plan, PROVEN)
@@ -208,23 +211,19 @@ it.each([
   [15, 8],
   [12, 4],
   [24, 6]
-])(
-  'R20: %i members on %i seats and no anchor continue without their server, whenever it stops',
-  { tags: 'slow' },
-  (nodes, seats) => {
-    for (const stopsAt of [40.05, 42.6, 44.05, 46.2]) {
-      const room = roomWith(nodes, [], { ...PROVEN, committeeSize: seats, hall: true })
-      room.runTo(stopsAt)
-      room.sim.crash(0, null, 'kept')
-      room.pass(50)
-      const { height } = room.sim.checkers
-      room.pass(12)
-      expect(room.sim.checkers.height - height, `stopped at ${stopsAt} s`).toBeGreaterThan(3)
-    }
+])('R20: %i members on %i seats and no anchor continue without their server, whenever it stops', (nodes, seats) => {
+  for (const stopsAt of [40.05, 42.6, 44.05, 46.2]) {
+    const room = roomWith(nodes, [], { ...PROVEN, committeeSize: seats, hall: true })
+    room.runTo(stopsAt)
+    room.sim.crash(0, null, 'kept')
+    room.pass(50)
+    const { height } = room.sim.checkers
+    room.pass(12)
+    expect(room.sim.checkers.height - height, `stopped at ${stopsAt} s`).toBeGreaterThan(3)
   }
-)
+})
 
-describe('a lecture of 20 phones on 8 seats', { tags: 'slow' }, () => {
+describe('a lecture of 20 phones on 8 seats', () => {
   const lecture = { seed: 1, students: 20, lectureMs: 400_000 }
 
   it('has final blocks throughout', () => {

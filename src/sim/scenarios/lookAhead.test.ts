@@ -1,6 +1,7 @@
 /**
  * Rooms without recovery whose finality falls as far behind as the look-ahead allows (R9). Only the
  * fallback (R18) can make a block final there.
+ * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
@@ -33,7 +34,7 @@ function slowRoom(nodes: number, delayMs: number, changes: Partial<Scenario>) {
   return room
 }
 
-describe('a minute of long delays in an honest room (R18)', { tags: 'slow' }, () => {
+describe('a minute of long delays in an honest room (R18)', () => {
   const cases = [4, 7].flatMap(nodes => [1500, 3000, 5000].flatMap(ms => [1, 2].map(seed => ({ nodes, ms, seed }))))
 
   it.each(cases)('does not halt $nodes nodes with $ms ms of delay, seed $seed', ({ nodes, ms, seed }) => {
@@ -67,22 +68,18 @@ it('stores a whole branch with each vote, because a restart drops a block withou
 describe('a room whose look-ahead runs out at the first round without finality (R18)', () => {
   const SHORTEST = { genesis: () => ({ epochLength: 1, lookahead: 1 }) }
 
-  it.each(['chaos', 'midnight', 'spacetime', 'vision'])(
-    'finalises again after long delays in %s',
-    { tags: 'slow' },
-    family => {
-      const room = slowRoom(4, 5000, { ...SHORTEST, family })
-      expect(room.sim.genesis).toMatchObject({ epochLength: 1, lookahead: 1 })
-      room.pass(90)
-      room.delayAll(0)
-      room.pass(40)
-      // In vision, a node that hears its peers this late skips its turns, so few rounds end at all.
-      if (family !== 'vision') expect(room.fallbackHeights.size).toBeGreaterThan(0)
-      expect(room.growth(0, 20)).toBeGreaterThan(2)
-    }
-  )
+  it.each(['chaos', 'midnight', 'spacetime', 'vision'])('finalises again after long delays in %s', family => {
+    const room = slowRoom(4, 5000, { ...SHORTEST, family })
+    expect(room.sim.genesis).toMatchObject({ epochLength: 1, lookahead: 1 })
+    room.pass(90)
+    room.delayAll(0)
+    room.pass(40)
+    // In vision, a node that hears its peers this late skips its turns, so few rounds end at all.
+    if (family !== 'vision') expect(room.fallbackHeights.size).toBeGreaterThan(0)
+    expect(room.growth(0, 20)).toBeGreaterThan(2)
+  })
 
-  it('finalises again if every validator restarts while some hold a lock', { tags: 'slow' }, () => {
+  it('finalises again if every validator restarts while some hold a lock', () => {
     const room = slowRoom(4, 5000, SHORTEST)
     let isLocked = false
     room.watch.onLock = () => (isLocked = true)
@@ -98,15 +95,11 @@ describe('a room whose look-ahead runs out at the first round without finality (
     ['lateShow', 'midnight'],
     ['heldVote', 'midnight'],
     ['lateShow', 'vision']
-  ] as const)(
-    'keeps finalising while two of seven validators attack with %s in %s',
-    { tags: 'slow' },
-    (lie, family) => {
-      const plan = [5, 6].map((node): Fault => ({ kind: 'liar', node, lie, at: 0 }))
-      const room = watchedRoom(7, { ...SHORTEST, family, visitors: false, byzantine: 2 }, plan)
-      room.pass(120)
-      expect(room.fallbackHeights.size).toBeGreaterThan(0)
-      expect(room.growth(0, 60)).toBeGreaterThan(2)
-    }
-  )
+  ] as const)('keeps finalising while two of seven validators attack with %s in %s', (lie, family) => {
+    const plan = [5, 6].map((node): Fault => ({ kind: 'liar', node, lie, at: 0 }))
+    const room = watchedRoom(7, { ...SHORTEST, family, visitors: false, byzantine: 2 }, plan)
+    room.pass(120)
+    expect(room.fallbackHeights.size).toBeGreaterThan(0)
+    expect(room.growth(0, 60)).toBeGreaterThan(2)
+  })
 })

@@ -1,6 +1,7 @@
 /**
  * Tests recovery (R13 to R15), mostly in rooms without an anchor. The simulator's checkers fail a test at the
  * first conflicting final block.
+ * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
 import { TX_CHECKPOINT } from '#core/transactions/dispatcher'
@@ -22,39 +23,31 @@ const expectOneChain = (room, nodes) =>
   expect(Math.max(...nodes.map(room.height)) - Math.min(...nodes.map(room.height))).toBeLessThanOrEqual(1)
 
 describe('a server that is no anchor and is partitioned from the majority', () => {
-  it(
-    'stops finalising and lists the missing validators during the partition, and catches up afterwards',
-    { tags: 'slow' },
-    () => {
-      const room = votingRoom(7, PROVEN)
-      const partition = room.sim.partition([0, 1])
-      room.pass(10)
-      expect(room.growth(0, 140)).toBe(0)
-      expect(pauseAt(room, 0).missing).toHaveLength(5)
-      expect(pauseAt(room, 2)).toBeNull()
-      room.sim.heal(partition)
-      room.pass(20)
-      expect([room.checkpoints, pauseAt(room, 0)]).toEqual([[], null])
-      expectOneChain(room, range(0, 6))
-    }
-  )
+  it('stops finalising and lists the missing validators during the partition, and catches up afterwards', () => {
+    const room = votingRoom(7, PROVEN)
+    const partition = room.sim.partition([0, 1])
+    room.pass(10)
+    expect(room.growth(0, 140)).toBe(0)
+    expect(pauseAt(room, 0).missing).toHaveLength(5)
+    expect(pauseAt(room, 2)).toBeNull()
+    room.sim.heal(partition)
+    room.pass(20)
+    expect([room.checkpoints, pauseAt(room, 0)]).toEqual([[], null])
+    expectOneChain(room, range(0, 6))
+  })
 
-  it(
-    'does not restart the chain when a newcomer joins, if the majority kept finalising without the server and has since left',
-    { tags: 'slow' },
-    () => {
-      const room = votingRoom(5, PROVEN, 1)
-      room.sim.crash(0, null, 'kept')
-      room.pass(20)
-      room.leave(range(1, 4))
-      room.join([0, 5])
-      expect(room.growth(0, 150)).toBe(0)
-      expect(pauseAt(room, 0).newcomers).toBe(1)
-      room.join(range(1, 4))
-      expect(room.growth(0, 40)).toBeGreaterThan(15)
-      expect(room.checkpoints).toEqual([])
-    }
-  )
+  it('does not restart the chain when a newcomer joins, if the majority kept finalising without the server and has since left', () => {
+    const room = votingRoom(5, PROVEN, 1)
+    room.sim.crash(0, null, 'kept')
+    room.pass(20)
+    room.leave(range(1, 4))
+    room.join([0, 5])
+    expect(room.growth(0, 150)).toBe(0)
+    expect(pauseAt(room, 0).newcomers).toBe(1)
+    room.join(range(1, 4))
+    expect(room.growth(0, 40)).toBeGreaterThan(15)
+    expect(room.checkpoints).toEqual([])
+  })
 
   it('counts only time with at least one connected peer towards the --anchor-after timeout for a forced restart', () => {
     const room = votingRoom(5, { ...PROVEN, anchorAfterMs: 30_000, latencyMs: [100, 200] })
@@ -85,7 +78,7 @@ describe('a server that is no anchor and is partitioned from the majority', () =
     }
   )
 
-  it('does not start a recovery when it runs on an old copy of its database', { tags: 'slow' }, () => {
+  it('does not start a recovery when it runs on an old copy of its database', () => {
     const room = defaultRoom(6, PROVEN)
     room.pass(10)
     // The simulator's backup is the database as of the last start.

@@ -34,7 +34,7 @@ describe('visitor workload', () => {
 
   it(
     'a visitor is marked as departed after it announces that it is leaving, and a visitor whose device slept catches up',
-    { tags: 'costly' },
+    { tags: 'slow' },
     () => {
       const plan: FaultPlan = [
         { kind: 'visit', node: 1, writes: 'kept', at: 5000, until: 40_000 },
@@ -85,7 +85,7 @@ describe('visitor workload', () => {
 
   it(
     'the availability report does not count time during which the room’s only visitor is Byzantine',
-    { tags: 'costly' },
+    { tags: 'slow' },
     () => {
       const options = { seed: 1, family: 'midnight', mode: 0, virtualMs: 70_000, habits: [] }
       expect(

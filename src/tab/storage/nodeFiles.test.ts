@@ -91,7 +91,7 @@ describe('a tab that has not joined', () => {
   })
 })
 
-describe('with a passphrase', { tags: 'costly' }, () => {
+describe('with a passphrase', { tags: 'slow' }, () => {
   it('a key file hides the secret, opens only with that passphrase, and stays encrypted in the new browser', async () => {
     const text = await savedKey(PASSPHRASE)
     expect(text).not.toContain(toHex(ada.secretKey))

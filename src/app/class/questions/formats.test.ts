@@ -1,4 +1,7 @@
-/** Writes random questions in each accepted format, and reads them back. */
+/**
+ * Writes random questions in each accepted format, and reads them back.
+ * @module-tag slow
+ */
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { withCode } from '#shared/classroom/questionParts'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import { workbookOf } from '#scripts/test/workbook'

@@ -86,14 +86,14 @@ describe.each(EXERCISES)('the exercise $id', exercise => {
     export function receive(node, from, message) {}
     export function timeout(node, name) {}`
 
-  it('has a starter that fails as its task says', { tags: 'costly' }, () => {
+  it('has a starter that fails as its task says', { tags: 'slow' }, () => {
     const result = judge(id, starterCode(exercise))
     expect(result).toMatchObject({ violation: STARTER_FAILS[id], error: null })
     // Every fault that is left after shrinking names the nodes that it concerns.
     for (const fault of result.faults) expect(Object.values(fault)).not.toContainEqual([])
   })
 
-  it('has a solution that survives a few runs', { tags: 'costly' }, () => {
+  it('has a solution that survives a few runs', { tags: 'slow' }, () => {
     expect(judge(id, solution, { runs: 20 })).toMatchObject({ violation: null, error: null, runs: 20 })
   })
 

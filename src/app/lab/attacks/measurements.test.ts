@@ -1,6 +1,7 @@
 /**
  * Checks the simulated attacks against the theory. Every comparison uses a 99.9 % confidence
  * interval, because the tests make dozens of them. The seeds are fixed, so the results are too.
+ * @module-tag slow
  */
 import { describe, expect, it, vi } from 'vitest'
 import type { ApiResult } from '#shared/apiResult'
@@ -43,14 +44,10 @@ describe('the measured success rate of a double spend', () => {
     expectWithin(successRate(percent, confirmations, 1000), exactSuccess(percent / 100, confirmations))
   })
 
-  it.each([10, 20, 30, 40, 45])(
-    'agrees with the exact formula over 5,000 attempts at %i per cent',
-    { tags: 'slow' },
-    percent => {
-      for (const depth of [1, 3, 6, 10])
-        expectWithin(successRate(percent, depth, 5000), exactSuccess(percent / 100, depth))
-    }
-  )
+  it.each([10, 20, 30, 40, 45])('agrees with the exact formula over 5,000 attempts at %i per cent', percent => {
+    for (const depth of [1, 3, 6, 10])
+      expectWithin(successRate(percent, depth, 5000), exactSuccess(percent / 100, depth))
+  })
 
   it("is higher than Nakamoto's approximation at ten confirmations", () => {
     const measured = successRate(30, 10, 2500)
@@ -62,7 +59,7 @@ describe('the measured success rate of a double spend', () => {
     expect(successRate(60, 10, 500).rate).toBe(1)
   })
 
-  it('falls short of certainty in an even race, by as much as giving up explains', { tags: 'slow' }, () => {
+  it('falls short of certainty in an even race, by as much as giving up explains', () => {
     const measured = successRate(50, 10, 3000)
     expect(measured.high).toBeLessThan(1)
     expectWithin(measured, exactSuccess(0.5, 10, giveUpDeficit(50)))
@@ -89,7 +86,7 @@ describe("a selfish miner's measured share", () => {
     expect(gain === 'more' ? measured.low - percent / 100 : percent / 100 - measured.high).toBeGreaterThan(0)
   })
 
-  it.each([0, 50, 100])('agrees with the formula over 1,000 runs at gamma %i', { tags: 'slow' }, gammaPercent => {
+  it.each([0, 50, 100])('agrees with the formula over 1,000 runs at gamma %i', gammaPercent => {
     for (const percent of [10, 25, 35, 45])
       expectWithin(
         share({ kind: 'selfishMining', percent, gammaPercent }, 1000),

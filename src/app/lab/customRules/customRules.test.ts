@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
 import { FATES, LAB_MESSAGE_KINDS, TRACE_EVENT_KINDS } from '#shared/lab/lab'
 import type { LabPiece, LabScript, CustomRules } from '#shared/lab/lab'
@@ -73,24 +74,20 @@ describe('custom rules', () => {
     expect(delayed.broken).toBeNull()
   })
 
-  it(
-    'lets the script’s `lie` function withhold, delay and corrupt messages under both custom and built-in rules',
-    { tags: 'slow' },
-    async () => {
-      const text = exampleOf('lie', NAMES)
-      for (const isRule of [true, false]) {
-        const votes = fatesOf(await play(text, { isRule }), 0, 'vote')
-        expect(votes.length).toBeGreaterThan(8)
-        expect(votes.every(({ to, fate }) => (fate === 'arrived') === (to === 1))).toBe(true)
-      }
-      const changed = await play(
-        `const lie = (from, to, { kind }) => (from.number !== 2 || kind !== 'final' ? undefined : to.number === 3 ? 'change' : 700)`
-      )
-      expect(new Set(fatesOf(changed, 2, 'final').map(({ to, fate }) => `${to} ${fate}`))).toEqual(
-        new Set(['0 arrived', '1 arrived', '3 changed', '4 arrived'])
-      )
+  it('lets the script’s `lie` function withhold, delay and corrupt messages under both custom and built-in rules', async () => {
+    const text = exampleOf('lie', NAMES)
+    for (const isRule of [true, false]) {
+      const votes = fatesOf(await play(text, { isRule }), 0, 'vote')
+      expect(votes.length).toBeGreaterThan(8)
+      expect(votes.every(({ to, fate }) => (fate === 'arrived') === (to === 1))).toBe(true)
     }
-  )
+    const changed = await play(
+      `const lie = (from, to, { kind }) => (from.number !== 2 || kind !== 'final' ? undefined : to.number === 3 ? 'change' : 700)`
+    )
+    expect(new Set(fatesOf(changed, 2, 'final').map(({ to, fate }) => `${to} ${fate}`))).toEqual(
+      new Set(['0 arrived', '1 arrived', '3 changed', '4 arrived'])
+    )
+  })
 
   it('produces the same simulated run from the same script, even if the script calls Math.random', async () => {
     const text = 'function rank(node) { return Math.random() }'

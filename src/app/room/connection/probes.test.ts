@@ -1,4 +1,4 @@
-/** Tests the page's network probes. e2e/connectionCheck.spec.ts covers the WebSocket probe. */
+/** Tests the page's network probes. e2e/connection/connectionCheck.spec.ts covers the WebSocket probe. */
 import { createServer, type RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { describe, expect, it, onTestFinished } from 'vitest'

@@ -1,4 +1,7 @@
-/** Checks the UI's slowdown estimate against a real node whose room changes to one block a day. */
+/**
+ * Checks the UI's slowdown estimate against a real node whose room changes to one block a day.
+ * @module-tag slow
+ */
 import { expect, it } from 'vitest'
 import { verifyZip215 } from '#core/crypto/ed25519'
 import { DAY_MS, encodeParameters } from '#core/families/midnight/parameters'

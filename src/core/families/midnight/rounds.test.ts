@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
 import { Random } from '#sim/engine/random'
 import { concat, equalBytes, toHex, u32le } from '../../encoding/bytes.ts'
@@ -326,24 +327,20 @@ describe('firstToQuorum mode', () => {
     expect(share(LOWEST_HASH)).toBeLessThan(0.4)
   })
 
-  it(
-    'a node with slow links rarely wins a block when the first block to arrive wins, but has no such handicap when the lowest hash wins',
-    { tags: 'slow' },
-    () => {
-      const SLOW = 1
-      const delay = (from: number, to: number, now: number) =>
-        (from === SLOW || to === SLOW ? 400 : 0) + 40 + variableDelay(from, to, now)
-      const share = (mode: number) => {
-        const room = new Room({ size: 5, mode, delay }).run(400_000)
-        const chain = room.agreedChain()
-        expect(chain.length).toBeGreaterThanOrEqual(60)
-        return chain.filter(block => room.proposerOf(block) === SLOW).length / chain.length
-      }
-      const [byArrival, byTicket] = [share(FIRST_TO_QUORUM), share(LOWEST_HASH)]
-      expect(byArrival).toBeLessThan(0.1)
-      expect(byTicket).toBeGreaterThan(0.12)
+  it('a node with slow links rarely wins a block when the first block to arrive wins, but has no such handicap when the lowest hash wins', () => {
+    const SLOW = 1
+    const delay = (from: number, to: number, now: number) =>
+      (from === SLOW || to === SLOW ? 400 : 0) + 40 + variableDelay(from, to, now)
+    const share = (mode: number) => {
+      const room = new Room({ size: 5, mode, delay }).run(400_000)
+      const chain = room.agreedChain()
+      expect(chain.length).toBeGreaterThanOrEqual(60)
+      return chain.filter(block => room.proposerOf(block) === SLOW).length / chain.length
     }
-  )
+    const [byArrival, byTicket] = [share(FIRST_TO_QUORUM), share(LOWEST_HASH)]
+    expect(byArrival).toBeLessThan(0.1)
+    expect(byTicket).toBeGreaterThan(0.12)
+  })
 })
 
 describe('time limit for voting', () => {

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compareBytes, toHex, u32le } from '../../encoding/bytes.ts'
@@ -442,88 +443,79 @@ describe('missed proposer turns', () => {
 })
 
 describe('grinding resistance', () => {
-  it(
-    'a proposer cannot change the next two proposer rankings by trying 1,000 variants of its block, in lowestHash or vrf mode',
-    { tags: 'slow' },
-    () => {
-      for (const mode of [LOWEST_HASH, VRF]) {
-        const network = inMode(mode)
-        const parent = network.tree.final
-        const family = familyOn(network, parent)
-        const proposer = network.signers.find(
-          ({ publicKey }) => hexes(rankingOn(network, parent))[0] === toHex(publicKey)
-        )!
-        const turn = family.turnOf(parent.state!, proposer.publicKey, clockOn(parent))!
-        // The VRF proof is the same for every variant, so compute it once.
-        let proof: Uint8Array | null = null
-        const author = {
-          publicKey: proposer.publicKey,
-          prove: (alpha: Uint8Array) => (proof ??= proposer.prove(alpha))
-        }
-        const [a, b, c] = network.signers
-        const variants = Array.from({ length: 1000 }, (_, i) => {
-          const transactions: Transaction[] = [
-            compose.transfer(network.networkId, a!, 0, b!.publicKey, BigInt(1 + i), BigInt(i % 3))
-          ]
-          // Some variants also change the membership, by registering a chosen key or removing a
-          // member.
-          if (i % 10 === 1) transactions.push(compose.register(network.networkId, signerAt(1000 + i), `Sybil ${i}`))
-          if (i % 10 === 2) transactions.push(compose.leave(network.networkId, c!, 0))
-          return buildBlock(
-            network.rules,
-            parent.state!,
-            parent.hashBytes,
-            author,
-            turn,
-            TEST_TIME + 2000 * (1 + (i % 4)),
-            transactions
-          )
-        })
-        expect(
-          new Set(variants.map(({ header }) => toHex(header.stateRoot))).size,
-          'the blocks are distinct'
-        ).toBeGreaterThan(990)
-        expect(new Set(variants.map(({ header }) => toHex(header.seed))).size).toBe(1)
-        expect(
-          new Set(variants.map(({ state }) => toHex(state.memory))).size,
-          'the stored leaders of the next two heights are the same'
-        ).toBe(1)
-        const orders = variants.map(({ state }) => {
-          const next = hexes(network.rules.familyOf(state).ranking(state))
-          const after = hexes(
-            lowestTicketFirst(
-              state.chain.seed,
-              network.signers.map(({ publicKey }) => publicKey)
-            )
-          )
-          return [next.filter(key => key !== toHex(c!.publicKey)), after].join()
-        })
-        expect(new Set(orders).size).toBe(1)
+  it('a proposer cannot change the next two proposer rankings by trying 1,000 variants of its block, in lowestHash or vrf mode', () => {
+    for (const mode of [LOWEST_HASH, VRF]) {
+      const network = inMode(mode)
+      const parent = network.tree.final
+      const family = familyOn(network, parent)
+      const proposer = network.signers.find(
+        ({ publicKey }) => hexes(rankingOn(network, parent))[0] === toHex(publicKey)
+      )!
+      const turn = family.turnOf(parent.state!, proposer.publicKey, clockOn(parent))!
+      // The VRF proof is the same for every variant, so compute it once.
+      let proof: Uint8Array | null = null
+      const author = {
+        publicKey: proposer.publicKey,
+        prove: (alpha: Uint8Array) => (proof ??= proposer.prove(alpha))
       }
+      const [a, b, c] = network.signers
+      const variants = Array.from({ length: 1000 }, (_, i) => {
+        const transactions: Transaction[] = [
+          compose.transfer(network.networkId, a!, 0, b!.publicKey, BigInt(1 + i), BigInt(i % 3))
+        ]
+        // Some variants also change the membership, by registering a chosen key or removing a
+        // member.
+        if (i % 10 === 1) transactions.push(compose.register(network.networkId, signerAt(1000 + i), `Sybil ${i}`))
+        if (i % 10 === 2) transactions.push(compose.leave(network.networkId, c!, 0))
+        return buildBlock(
+          network.rules,
+          parent.state!,
+          parent.hashBytes,
+          author,
+          turn,
+          TEST_TIME + 2000 * (1 + (i % 4)),
+          transactions
+        )
+      })
+      expect(
+        new Set(variants.map(({ header }) => toHex(header.stateRoot))).size,
+        'the blocks are distinct'
+      ).toBeGreaterThan(990)
+      expect(new Set(variants.map(({ header }) => toHex(header.seed))).size).toBe(1)
+      expect(
+        new Set(variants.map(({ state }) => toHex(state.memory))).size,
+        'the stored leaders of the next two heights are the same'
+      ).toBe(1)
+      const orders = variants.map(({ state }) => {
+        const next = hexes(network.rules.familyOf(state).ranking(state))
+        const after = hexes(
+          lowestTicketFirst(
+            state.chain.seed,
+            network.signers.map(({ publicKey }) => publicKey)
+          )
+        )
+        return [next.filter(key => key !== toHex(c!.publicKey)), after].join()
+      })
+      expect(new Set(orders).size).toBe(1)
     }
-  )
+  })
 
-  it(
-    'under a flawed rule where the lowest block hash wins, a proposer that tries 1,000 block variants beats nine honest proposers in about 99% of rounds',
-    { tags: 'slow' },
-    () => {
-      const ROUNDS = 200
-      const VARIANTS = 1000
-      const lowest = (hashes: Uint8Array[]) =>
-        hashes.reduce((best, hash) => (compareBytes(hash, best) < 0 ? hash : best))
-      let wins = 0
-      for (let round = 0; round < ROUNDS; round++) {
-        const blockHash = (proposer: number, content: number) =>
-          taggedHash('block', u32le(round), u32le(proposer), u32le(content))
-        const ground = lowest(Array.from({ length: VARIANTS }, (_, content) => blockHash(0, content)))
-        const honest = lowest(Array.from({ length: 9 }, (_, i) => blockHash(i + 1, 0)))
-        if (compareBytes(ground, honest) < 0) wins++
-      }
-      // With k = 1,000 variants and n = 10 proposers, the expected win rate is k/(k + n − 1) = 99.1%.
-      // The bound is four standard deviations (2.7% over 200 trials) below that.
-      expect(wins / ROUNDS).toBeGreaterThan(0.964)
+  it('under a flawed rule where the lowest block hash wins, a proposer that tries 1,000 block variants beats nine honest proposers in about 99% of rounds', () => {
+    const ROUNDS = 200
+    const VARIANTS = 1000
+    const lowest = (hashes: Uint8Array[]) => hashes.reduce((best, hash) => (compareBytes(hash, best) < 0 ? hash : best))
+    let wins = 0
+    for (let round = 0; round < ROUNDS; round++) {
+      const blockHash = (proposer: number, content: number) =>
+        taggedHash('block', u32le(round), u32le(proposer), u32le(content))
+      const ground = lowest(Array.from({ length: VARIANTS }, (_, content) => blockHash(0, content)))
+      const honest = lowest(Array.from({ length: 9 }, (_, i) => blockHash(i + 1, 0)))
+      if (compareBytes(ground, honest) < 0) wins++
     }
-  )
+    // With k = 1,000 variants and n = 10 proposers, the expected win rate is k/(k + n − 1) = 99.1%.
+    // The bound is four standard deviations (2.7% over 200 trials) below that.
+    expect(wins / ROUNDS).toBeGreaterThan(0.964)
+  })
 })
 
 describe('fairness of the ranking', () => {

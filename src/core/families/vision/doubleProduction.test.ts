@@ -2,6 +2,7 @@
  * Measures how often the lottery winner and its first backup both produce a block. It compares a
  * flawed timing, in which nodes poll for the chain tip, with the vision family's timing. The
  * two-node model exists only for this comparison and omits the draw, execution and votes.
+ * @module-tag slow
  */
 import { describe, expect, it } from 'vitest'
 import { u32le } from '../../encoding/bytes.ts'

@@ -1,6 +1,7 @@
 /**
  * Tests that a user's program is validated before it takes effect, is called once per height, stays
  * within its limits, and is disabled if it uses too many resources.
+ * @module-tag slow
  */
 import { beforeEach, describe, expect, it } from 'vitest'
 import { DEFAULT_CONFIG } from '#agent/config/config'

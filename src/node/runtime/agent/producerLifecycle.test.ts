@@ -1,6 +1,7 @@
 /**
  * Tests the lifecycle of a producer: start-up, turns, social activity, failure and shutdown. It
  * uses real runtimes on an in-memory network.
+ * @module-tag slow
  */
 import { describe, expect, it, vi } from 'vitest'
 import { encode } from '#core/encoding/codec'
@@ -87,7 +88,7 @@ const eventsOf = ({ handled }: RunningNode): { event: CoreEvent; now: number }[]
 const finalHeight = ({ runtime }: RunningNode): number => runtime.slices().chain.finalHeight
 
 describe('producer start-up', () => {
-  it('connects, syncs and registers before it proposes its first block', { tags: 'slow' }, async () => {
+  it('connects, syncs and registers before it proposes its first block', async () => {
     const room = new LiveRoom()
     const nodes = await room.founders()
     await room.clock.runFor(12_000)
@@ -164,7 +165,7 @@ describe('social activity', () => {
     return { heights, activity, made }
   }
 
-  it('does not slow the chain when agents make memes, alliances and interactions', { tags: 'slow' }, async () => {
+  it('does not slow the chain when agents make memes, alliances and interactions', async () => {
     const [plain, social] = [await runMinute(false), await runMinute(true)]
     expect(plain.activity).toEqual([])
     expect(social.activity.join('\n')).toMatch(/Proposed an alliance/)
@@ -226,48 +227,44 @@ describe('producer shutdown', () => {
 })
 
 describe('a store that has lost a record', () => {
-  it(
-    'R6: makes the node fetch the chain again while keeping its encrypted key and its signing records',
-    { tags: 'slow' },
-    async () => {
-      const room = new LiveRoom()
-      const nodes = await room.founders()
-      const backend = new MemoryDatabase()
-      const store = new MemoryStore(backend)
-      const sealed = { name: 'Guest', publicKey: 'ab'.repeat(32), sealed: new Uint8Array(76) }
-      await store.identity(
-        () => ({ secretKey: secretOf(FOUNDERS), name: 'Guest' }),
-        () => sealed
-      )
-      const guest = await room.open(FOUNDERS, store)
-      await room.clock.runFor(60_000)
-      const before = (await new MemoryStore(backend).signingWatermark()).promises
-      expect(before).toBeGreaterThan(0)
-      await guest.runtime.stop()
-      // Loading fails until the node discards the stored chain.
-      const reopened = new MemoryStore(backend)
-      reopened.unlock(sealed, { secretKey: secretOf(FOUNDERS), name: 'Guest' })
-      let damaged = true
-      const damagedStore = new Proxy<NodeStore>(reopened, {
-        get(target, name) {
-          if (name === 'loadChain' && damaged)
-            return async () => Promise.reject(new StoreError('damaged', 'The browser has lost a part of the database.'))
-          if (name === 'forgetChain') damaged = false
-          return (Reflect.get(target, name) as () => unknown).bind(target)
-        }
-      })
-      const restarted = await room.open(FOUNDERS, damagedStore)
-      expect(restarted.runtime.log.lines()[0]).toMatchObject({
-        level: 'error',
-        text: expect.stringContaining('lost a part')
-      })
-      expect(await reopened.sealedKey()).toEqual(sealed)
-      expect((await reopened.signingWatermark()).promises).toBe(before)
-      await room.clock.runFor(30_000)
-      expect(finalHeight(restarted)).toBeGreaterThan(20)
-      for (const { runtime } of [...nodes, restarted]) await runtime.stop()
-    }
-  )
+  it('R6: makes the node fetch the chain again while keeping its encrypted key and its signing records', async () => {
+    const room = new LiveRoom()
+    const nodes = await room.founders()
+    const backend = new MemoryDatabase()
+    const store = new MemoryStore(backend)
+    const sealed = { name: 'Guest', publicKey: 'ab'.repeat(32), sealed: new Uint8Array(76) }
+    await store.identity(
+      () => ({ secretKey: secretOf(FOUNDERS), name: 'Guest' }),
+      () => sealed
+    )
+    const guest = await room.open(FOUNDERS, store)
+    await room.clock.runFor(60_000)
+    const before = (await new MemoryStore(backend).signingWatermark()).promises
+    expect(before).toBeGreaterThan(0)
+    await guest.runtime.stop()
+    // Loading fails until the node discards the stored chain.
+    const reopened = new MemoryStore(backend)
+    reopened.unlock(sealed, { secretKey: secretOf(FOUNDERS), name: 'Guest' })
+    let damaged = true
+    const damagedStore = new Proxy<NodeStore>(reopened, {
+      get(target, name) {
+        if (name === 'loadChain' && damaged)
+          return async () => Promise.reject(new StoreError('damaged', 'The browser has lost a part of the database.'))
+        if (name === 'forgetChain') damaged = false
+        return (Reflect.get(target, name) as () => unknown).bind(target)
+      }
+    })
+    const restarted = await room.open(FOUNDERS, damagedStore)
+    expect(restarted.runtime.log.lines()[0]).toMatchObject({
+      level: 'error',
+      text: expect.stringContaining('lost a part')
+    })
+    expect(await reopened.sealedKey()).toEqual(sealed)
+    expect((await reopened.signingWatermark()).promises).toBe(before)
+    await room.clock.runFor(30_000)
+    expect(finalHeight(restarted)).toBeGreaterThan(20)
+    for (const { runtime } of [...nodes, restarted]) await runtime.stop()
+  })
 
   it('does not discard the chain if the signing records are unreadable too', async () => {
     const store = new MemoryStore()

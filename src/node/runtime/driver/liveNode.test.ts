@@ -1,4 +1,7 @@
-/** Tests the runtime behaviour that full nodes and light nodes share, on a virtual clock. */
+/**
+ * Tests the runtime behaviour that full nodes and light nodes share, on a virtual clock.
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
@@ -215,7 +218,7 @@ describe.each(['full', 'light'] as const)('a node of kind %s', kind => {
       await guest.stop()
     })
 
-    it('cancels all timers and ignores late messages', { tags: 'slow' }, async () => {
+    it('cancels all timers and ignores late messages', async () => {
       const store = new MemoryStore()
       const guest = await member({ store })
       // Make a write fail, so that a retry timer is pending.
@@ -338,7 +341,7 @@ describe.each(['full', 'light'] as const)('a node of kind %s', kind => {
     await guest.stop()
   })
 
-  it('catches up after all peers disconnect and reconnect', { tags: 'slow' }, async () => {
+  it('catches up after all peers disconnect and reconnect', async () => {
     let isAway = false
     const link = new GuestNetwork(room, inner => ({
       request: (...asked) =>

@@ -1,4 +1,7 @@
-/** Tests look-ups of transactions and agents on real nodes, with a virtual clock and network. */
+/**
+ * Tests look-ups of transactions and agents on real nodes, with a virtual clock and network.
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { ApiResult } from '#shared/apiResult'
 import { createGenesis } from '#core/chain/genesis'
@@ -110,7 +113,7 @@ async function openRoom(founders: number[]): Promise<void> {
   await room.finalise(2)
 }
 
-it('describes every recent block in full, in memory or in the store', { tags: 'slow' }, async () => {
+it('describes every recent block in full, in memory or in the store', async () => {
   // With one of four validators absent, a certificate's weight differs from the weight of its set.
   room = new Room([FOUNDER, COFOUNDER, 4, 5])
   for (const founder of [FOUNDER, COFOUNDER, 4]) {
@@ -174,7 +177,7 @@ describe('look-ups on a node', () => {
     await room.transfer(ALICE, 6, 1n, half)
   })
 
-  it('drops a transaction whose missing nonce never arrives, and names that nonce', { tags: 'slow' }, async () => {
+  it('drops a transaction whose missing nonce never arrives, and names that nonce', async () => {
     const id = await room.transfer(ALICE, 2, 5n)
     await room.finalise(NONCE_GAP_BLOCKS - 2)
     expect((await room.lookUp(id)).status).toBe('pending')
@@ -286,7 +289,7 @@ describe('look-ups on a node', () => {
       await expect(room.transfer(ALICE, 1, 6n)).rejects.toThrow(/^nonce-used/)
   })
 
-  it('finds a final transaction in the store after a restart', { tags: 'slow' }, async () => {
+  it('finds a final transaction in the store after a restart', async () => {
     const id = await room.transfer(ALICE, 1, 5n)
     await room.finalise(RETAINED_FINAL_BLOCKS + 4)
     const before = await room.lookUp(id)
@@ -357,7 +360,7 @@ describe('look-ups with two validators', () => {
   })
 })
 
-it('asks peers for the skipped block in which its own transaction became final', { tags: 'slow' }, async () => {
+it('asks peers for the skipped block in which its own transaction became final', async () => {
   await openRoom([FOUNDER])
   // Alice and Bob never vote, so they must be absent before a fourth agent completes a committee.
   await room.finalise(20)

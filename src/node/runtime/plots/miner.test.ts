@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it, vi } from 'vitest'
 import { plotSeedAt } from '#agent/plotting'
 import { toHex } from '#core/encoding/bytes'
@@ -95,87 +96,77 @@ const waitUntilComplete = async thread => {
 }
 
 describe('Miner', () => {
-  it(
-    'registers a completed plot and produces blocks with it once the registration is old enough',
-    { tags: 'slow' },
-    async () => {
-      const { core, miner, thread, run, logged } = await startMiner(new MemoryFolder(), 2)
-      expect(await miner.runCommand({ kind: 'make', bytes: 1 << 20 })).toMatchObject({
-        ok: true,
-        value: { counts: true, plots: [{ leaves: 32_768, registeredAt: null }] }
-      })
-      await waitUntilComplete(thread)
-      await run(10)
-      const { value: view } = await miner.runCommand(null)
-      const registeredAt = Number(view.plots[0].registeredAt)
-      expect(logged).toEqual(['Registering a plot with 32768 leaves.'])
-      const number = core.tree.final.state.plots().findIndex(({ leaves }) => leaves === 32_768)
-      expect(number).toBeGreaterThan(0)
-      await run(registeredAt + MATURITY + 6)
-      const used = Array.from(
-        { length: 6 },
-        (_, i) => decodeSpaceClaim(core.tree.at(registeredAt + MATURITY + i)[0].header.claim)?.plot
-      )
-      // The plot is 128 times as large as the automatic plot.
-      expect(used.filter(plot => plot === number).length).toBeGreaterThanOrEqual(5)
-      expect((await miner.runCommand(null)).value).toMatchObject({ place: 'memory', share: 1 })
-      expect(view.expectedWaitMs).not.toBeNull()
-      const { best } = (await miner.runCommand(null)).value
-      expect(best.length).toBeGreaterThan(3)
-      // For each proof-of-space challenge, the miner scans 4,096 plot leaves.
-      expect(Math.max(...best.map(({ oneIn }) => oneIn))).toBeGreaterThan(1000)
-      expect((await miner.runCommand(null)).value.missing).toEqual([])
-      // The plot's reads and wins are counted and summarised.
-      const [{ reads, wins, rank, record }] = (await miner.runCommand(null)).value.plots
-      const won = Array.from(
-        { length: core.tree.final.height },
-        (_, i) => decodeSpaceClaim(core.tree.at(i + 1)[0].header.claim)?.plot
-      )
-      expect([wins, rank]).toEqual([won.filter(plot => plot === number).length, 1])
-      expect(reads).toBeGreaterThan(MATURITY)
-      expect(record).toMatch(
-        new RegExp(`^Read ${reads} times since start-up at \\d+ MB/s, produced ${wins} blocks\\.$`)
-      )
-      expect((await miner.runCommand(null)).value.plots[0]).toMatchObject({
-        leftMs: null,
-        answerMs: expect.any(Number),
-        computeMs: expect.any(Number)
-      })
-      // A removed plot stays registered. A new plot of the same size reuses its seed, while a plot of
-      // a different size gets a new seed.
-      await miner.runCommand({ kind: 'remove', plot: view.plots[0].name })
-      expect((await miner.runCommand(null)).value).toMatchObject({ plots: [], missing: [32_768] })
-      await miner.runCommand({ kind: 'make', bytes: 1 << 21 })
-      await miner.runCommand({ kind: 'make', bytes: 1 << 20 })
-      const made = (await miner.runCommand(null)).value
-      expect(made.plots.map(({ seed, leaves }) => [seed === view.plots[0].seed, leaves])).toEqual([
-        [false, 65_536],
-        [true, 32_768]
-      ])
-    }
-  )
+  it('registers a completed plot and produces blocks with it once the registration is old enough', async () => {
+    const { core, miner, thread, run, logged } = await startMiner(new MemoryFolder(), 2)
+    expect(await miner.runCommand({ kind: 'make', bytes: 1 << 20 })).toMatchObject({
+      ok: true,
+      value: { counts: true, plots: [{ leaves: 32_768, registeredAt: null }] }
+    })
+    await waitUntilComplete(thread)
+    await run(10)
+    const { value: view } = await miner.runCommand(null)
+    const registeredAt = Number(view.plots[0].registeredAt)
+    expect(logged).toEqual(['Registering a plot with 32768 leaves.'])
+    const number = core.tree.final.state.plots().findIndex(({ leaves }) => leaves === 32_768)
+    expect(number).toBeGreaterThan(0)
+    await run(registeredAt + MATURITY + 6)
+    const used = Array.from(
+      { length: 6 },
+      (_, i) => decodeSpaceClaim(core.tree.at(registeredAt + MATURITY + i)[0].header.claim)?.plot
+    )
+    // The plot is 128 times as large as the automatic plot.
+    expect(used.filter(plot => plot === number).length).toBeGreaterThanOrEqual(5)
+    expect((await miner.runCommand(null)).value).toMatchObject({ place: 'memory', share: 1 })
+    expect(view.expectedWaitMs).not.toBeNull()
+    const { best } = (await miner.runCommand(null)).value
+    expect(best.length).toBeGreaterThan(3)
+    // For each proof-of-space challenge, the miner scans 4,096 plot leaves.
+    expect(Math.max(...best.map(({ oneIn }) => oneIn))).toBeGreaterThan(1000)
+    expect((await miner.runCommand(null)).value.missing).toEqual([])
+    // The plot's reads and wins are counted and summarised.
+    const [{ reads, wins, rank, record }] = (await miner.runCommand(null)).value.plots
+    const won = Array.from(
+      { length: core.tree.final.height },
+      (_, i) => decodeSpaceClaim(core.tree.at(i + 1)[0].header.claim)?.plot
+    )
+    expect([wins, rank]).toEqual([won.filter(plot => plot === number).length, 1])
+    expect(reads).toBeGreaterThan(MATURITY)
+    expect(record).toMatch(new RegExp(`^Read ${reads} times since start-up at \\d+ MB/s, produced ${wins} blocks\\.$`))
+    expect((await miner.runCommand(null)).value.plots[0]).toMatchObject({
+      leftMs: null,
+      answerMs: expect.any(Number),
+      computeMs: expect.any(Number)
+    })
+    // A removed plot stays registered. A new plot of the same size reuses its seed, while a plot of
+    // a different size gets a new seed.
+    await miner.runCommand({ kind: 'remove', plot: view.plots[0].name })
+    expect((await miner.runCommand(null)).value).toMatchObject({ plots: [], missing: [32_768] })
+    await miner.runCommand({ kind: 'make', bytes: 1 << 21 })
+    await miner.runCommand({ kind: 'make', bytes: 1 << 20 })
+    const made = (await miner.runCommand(null)).value
+    expect(made.plots.map(({ seed, leaves }) => [seed === view.plots[0].seed, leaves])).toEqual([
+      [false, 65_536],
+      [true, 32_768]
+    ])
+  })
 
-  it(
-    'finds a proof for the next challenge at the same height if no plot has a proof for the first challenge',
-    { tags: 'slow' },
-    async () => {
-      // A challenge without a proof is rare. The chain of this genesis has one, as the last assertion checks.
-      const { core, miner, thread, run } = await startMiner(new MemoryFolder(), 2, { blockIntervalMs: 1000 })
-      await miner.runCommand({ kind: 'make', bytes: 1 << 20 })
-      await waitUntilComplete(thread)
-      await run(10)
-      const from = Number((await miner.runCommand(null)).value.plots[0].registeredAt) + MATURITY
-      await run(from + 120)
-      const windows = Array.from(
-        { length: 60 },
-        (_, i) => decodeSpaceClaim(core.tree.at(from + 60 + i)[0].header.claim)?.window ?? 'none'
-      )
-      expect(windows).not.toContain('none')
-      expect(Math.max(...windows)).toBeGreaterThan(0)
-    }
-  )
+  it('finds a proof for the next challenge at the same height if no plot has a proof for the first challenge', async () => {
+    // A challenge without a proof is rare. The chain of this genesis has one, as the last assertion checks.
+    const { core, miner, thread, run } = await startMiner(new MemoryFolder(), 2, { blockIntervalMs: 1000 })
+    await miner.runCommand({ kind: 'make', bytes: 1 << 20 })
+    await waitUntilComplete(thread)
+    await run(10)
+    const from = Number((await miner.runCommand(null)).value.plots[0].registeredAt) + MATURITY
+    await run(from + 120)
+    const windows = Array.from(
+      { length: 60 },
+      (_, i) => decodeSpaceClaim(core.tree.at(from + 60 + i)[0].header.claim)?.window ?? 'none'
+    )
+    expect(windows).not.toContain('none')
+    expect(Math.max(...windows)).toBeGreaterThan(0)
+  })
 
-  it('depends only on its injected host and plot thread', { tags: 'slow' }, async () => {
+  it('depends only on its injected host and plot thread', async () => {
     const { core, thread, miner, run } = await startMiner(new MemoryFolder(), 0)
     await thread.make(plotSeedAt(1), 64)
     await waitUntilComplete(thread)
@@ -209,20 +200,16 @@ describe('Miner', () => {
     expect(found).toEqual(asked.map(({ challenge }) => [challenge, answer]))
   })
 
-  it(
-    'generates plots with the configured number of threads, and rejects an invalid or excessive number',
-    { tags: 'slow' },
-    async () => {
-      const { miner, thread } = await startMiner(new MemoryFolder(), 0)
-      expect((await miner.runCommand({ kind: 'threads', count: 2 })).value).toMatchObject({ threads: 2, cores: 2 })
-      await miner.runCommand({ kind: 'make', bytes: 1 << 20 })
-      await waitUntilComplete(thread)
-      const [{ root }] = await thread.plots()
-      expect(root).toBe(toHex(plotRoot(founder.publicKey, plotSeedAt(1), 1 << 15, PAGE_FUNCTION)))
-      for (const count of [0, 3, 1.5])
-        expect(await miner.runCommand({ kind: 'threads', count })).toMatchObject({ ok: false, code: 'bad-threads' })
-    }
-  )
+  it('generates plots with the configured number of threads, and rejects an invalid or excessive number', async () => {
+    const { miner, thread } = await startMiner(new MemoryFolder(), 0)
+    expect((await miner.runCommand({ kind: 'threads', count: 2 })).value).toMatchObject({ threads: 2, cores: 2 })
+    await miner.runCommand({ kind: 'make', bytes: 1 << 20 })
+    await waitUntilComplete(thread)
+    const [{ root }] = await thread.plots()
+    expect(root).toBe(toHex(plotRoot(founder.publicKey, plotSeedAt(1), 1 << 15, PAGE_FUNCTION)))
+    for (const count of [0, 3, 1.5])
+      expect(await miner.runCommand({ kind: 'threads', count })).toMatchObject({ ok: false, code: 'bad-threads' })
+  })
 
   it('rejects a new plot and states the limit if the size is invalid, there are too many plots or disk space is short', async () => {
     const { miner } = await startMiner(new MemoryFolder(3 << 20), 0)
@@ -279,22 +266,18 @@ describe('PlotService', () => {
     expect([...folder.files.keys()]).toEqual([(await again.plots())[0].name, 'letter.txt'])
   })
 
-  it(
-    'generates plots on the GPU if there is one, and falls back to the CPU if the GPU fails',
-    { tags: 'slow' },
-    async () => {
-      for (const card of [
-        async (...wanted) => plotPages(...wanted),
-        async () => Promise.reject(new Error('The device is lost.'))
-      ]) {
-        const thread = new PlotService(platformFor(new MemoryFolder(), async () => card))
-        await thread.open(owner)
-        await thread.make(plotSeedAt(1), 1 << 14)
-        await waitUntilComplete(thread)
-        expect((await thread.plots())[0].root).toBe(toHex(plotRoot(owner, plotSeedAt(1), 1 << 14, PAGE_FUNCTION)))
-      }
+  it('generates plots on the GPU if there is one, and falls back to the CPU if the GPU fails', async () => {
+    for (const card of [
+      async (...wanted) => plotPages(...wanted),
+      async () => Promise.reject(new Error('The device is lost.'))
+    ]) {
+      const thread = new PlotService(platformFor(new MemoryFolder(), async () => card))
+      await thread.open(owner)
+      await thread.make(plotSeedAt(1), 1 << 14)
+      await waitUntilComplete(thread)
+      expect((await thread.plots())[0].root).toBe(toHex(plotRoot(owner, plotSeedAt(1), 1 << 14, PAGE_FUNCTION)))
     }
-  )
+  })
 
   it('reports a full disk and resumes plotting on retry', async () => {
     const folder = new MemoryFolder(200_000)
@@ -317,7 +300,7 @@ describe('PlotService', () => {
     expect([await thread.plots(), folder.files.size]).toEqual([[], 0])
   })
 
-  it('finds the same proof in large plots with several threads as with one', { tags: 'slow' }, async () => {
+  it('finds the same proof in large plots with several threads as with one', async () => {
     const answers = []
     const [busy, peak] = [[0], [0]]
     for (const manyBytes of [Infinity, 0]) {
@@ -467,7 +450,7 @@ describe('PlotService', () => {
 describe('a plot thread that fails', () => {
   const failure = new Error('The thread has failed.')
 
-  it.each(['answer', 'plots'])('in %s is logged once, and the node continues', { tags: 'slow' }, async method => {
+  it.each(['answer', 'plots'])('in %s is logged once, and the node continues', async method => {
     const { core, miner, thread, run, logged } = await startMiner(new MemoryFolder(), 2)
     await miner.runCommand({ kind: 'make', bytes: 1 << 20 })
     await waitUntilComplete(thread)

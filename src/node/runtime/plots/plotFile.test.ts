@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { beforeAll, describe, expect, it } from 'vitest'
 import { equalBytes, toHex, u32le } from '#core/encoding/bytes'
 import { sha256, taggedHash } from '#core/crypto/hash'
@@ -34,23 +35,19 @@ async function copyReference() {
 }
 
 describe('PlotFile', () => {
-  it(
-    'has the same root and yields the same proofs as an in-memory plot with the same seed',
-    { tags: 'slow' },
-    async () => {
-      const plot = await PlotFile.open(await made.open('p'))
-      const tree = createPlot(owner, seed, plan.leaves, PAGE_FUNCTION)
-      expect(plot.root).toEqual(tree.root)
-      expect(made.files.get('p').length).toBe(plot.bytes)
-      for (let i = 0; i < 12; i++)
-        expect(await plot.answer(challenge(i), never, 256 * 200)).toEqual({
-          root: tree.root,
-          ...bestProof(tree, challenge(i), undefined, columnOf(challenge(i), tree.root)),
-          pages: findShares(tree, challenge(i), 256 * 200),
-          scanned: plan.leaves / 8
-        })
-    }
-  )
+  it('has the same root and yields the same proofs as an in-memory plot with the same seed', async () => {
+    const plot = await PlotFile.open(await made.open('p'))
+    const tree = createPlot(owner, seed, plan.leaves, PAGE_FUNCTION)
+    expect(plot.root).toEqual(tree.root)
+    expect(made.files.get('p').length).toBe(plot.bytes)
+    for (let i = 0; i < 12; i++)
+      expect(await plot.answer(challenge(i), never, 256 * 200)).toEqual({
+        root: tree.root,
+        ...bestProof(tree, challenge(i), undefined, columnOf(challenge(i), tree.root)),
+        pages: findShares(tree, challenge(i), 256 * 200),
+        scanned: plan.leaves / 8
+      })
+  })
 
   it('returns no more proofs of disk space than fit into a transaction when the difficulty is low', async () => {
     const plot = await PlotFile.open(await made.open('p'))
@@ -92,7 +89,7 @@ describe('PlotFile', () => {
     expect(matchesReference(folder.files.get('p'))).toBe(true)
   })
 
-  it('keeps completed parts when the disk is full, and resumes once space is available', { tags: 'slow' }, async () => {
+  it('keeps completed parts when the disk is full, and resumes once space is available', async () => {
     const folder = new MemoryFolder(800_000)
     const plot = await PlotFile.begin(await folder.open('p'), plan)
     await expect(plot.make(never)).rejects.toMatchObject({ code: 'storage-full' })
@@ -116,7 +113,7 @@ describe('a damaged plot file', () => {
     expect(matchesReference(file)).toBe(true)
   })
 
-  it('still yields correct proofs', { tags: 'slow' }, async () => {
+  it('still yields correct proofs', async () => {
     const { folder, file } = await copyReference()
     const plot = await PlotFile.open(await folder.open('p'))
     file.bytes.fill(0, 400)
@@ -124,7 +121,7 @@ describe('a damaged plot file', () => {
     expect(plot.repairedParts).toBeGreaterThan(0)
   })
 
-  it('regenerates the missing data after truncation', { tags: 'slow' }, async () => {
+  it('regenerates the missing data after truncation', async () => {
     const { folder, file } = await copyReference()
     file.length = 700_000
     const plot = await PlotFile.open(await folder.open('p'))
@@ -149,24 +146,20 @@ describe('a damaged plot file', () => {
 })
 
 describe('partial reads of a plot file', () => {
-  it(
-    'find the same best leaf in a sampled range as an in-memory plot, even if the range wraps around',
-    { tags: 'slow' },
-    async () => {
-      const plot = await PlotFile.open(await made.open('p'))
-      const tree = createPlot(owner, seed, plan.leaves, PAGE_FUNCTION)
-      const asked = plan.leaves / 8
-      let hasWrapped = false
-      for (let i = 0; i < 12; i++) {
-        const sampling = { kind: 'sample', leaves: 1000 } as const
-        const reading = selectLeafRange(sampling, tree.root, asked, challenge(i))
-        hasWrapped ||= reading.start + reading.count > asked
-        const { leaf, score } = await plot.answer(challenge(i), never, 0, sampling)
-        expect({ leaf, score }).toMatchObject(bestScore(tree, challenge(i), reading, columnOf(challenge(i), tree.root)))
-      }
-      expect(hasWrapped).toBe(true)
+  it('find the same best leaf in a sampled range as an in-memory plot, even if the range wraps around', async () => {
+    const plot = await PlotFile.open(await made.open('p'))
+    const tree = createPlot(owner, seed, plan.leaves, PAGE_FUNCTION)
+    const asked = plan.leaves / 8
+    let hasWrapped = false
+    for (let i = 0; i < 12; i++) {
+      const sampling = { kind: 'sample', leaves: 1000 } as const
+      const reading = selectLeafRange(sampling, tree.root, asked, challenge(i))
+      hasWrapped ||= reading.start + reading.count > asked
+      const { leaf, score } = await plot.answer(challenge(i), never, 0, sampling)
+      expect({ leaf, score }).toMatchObject(bestScore(tree, challenge(i), reading, columnOf(challenge(i), tree.root)))
     }
-  )
+    expect(hasWrapped).toBe(true)
+  })
 
   it("read nothing if the plot's filter excludes the challenge", async () => {
     const plot = await PlotFile.open(await made.open('p'))

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { derivePassphraseKey, SEAL_RANDOM_BYTES } from '#core/crypto/seal'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { decodeTrusted, encode } from '#core/encoding/codec'
@@ -143,7 +144,7 @@ describe('node export and import', () => {
     ).toEqual({ ok: true })
   })
 
-  it('encrypts the key in the file and restores it only with the right passphrase', { tags: 'slow' }, async () => {
+  it('encrypts the key in the file and restores it only with the right passphrase', async () => {
     const file = await exported({ kind: 'sealed', passphraseKey: derivePassphraseKey('correct horse', random), random })
     expect(Buffer.from(file).includes('secretKey')).toBe(false)
     expect(Buffer.from(await exported({ kind: 'plain' })).includes('secretKey')).toBe(true)
@@ -152,32 +153,28 @@ describe('node export and import', () => {
     expect((await contents(file, 'correct horse')).key?.identity).toEqual(identity)
   })
 
-  it(
-    'rejects a file with one corrupted byte, unless that byte does not affect the imported chain',
-    { tags: 'slow' },
-    async () => {
-      const file = await exported()
-      expect(await read(new Uint8Array(0))).toMatchObject({ code: 'not-a-node-file' })
-      expect(await read(file.slice(0, -10))).toMatchObject({ ok: false })
-      const codes = new Set<string>()
-      // The file has a few hundred kilobytes, so this many samples hit every kind of record several
-      // times.
-      const steps = 300
-      for (let i = 0; i < steps; i++) {
-        const at = Math.floor(((i + 0.5) * file.length) / steps)
-        const changed = file.slice()
-        changed[at]! ^= 0x10
-        const result = await read(changed)
-        if (result.ok) {
-          // Corruption may go undetected only in the snapshot's timestamp and in certificates that
-          // the import cannot verify and skips.
-          expect(result.value.final).toEqual((await store.load())!.final)
-          expect(result.value.networkId).toBe((await contents(file)).networkId)
-        } else codes.add(result.code)
-      }
-      expect([...codes]).toEqual(expect.arrayContaining(['bad-chain', 'bad-certificate']))
+  it('rejects a file with one corrupted byte, unless that byte does not affect the imported chain', async () => {
+    const file = await exported()
+    expect(await read(new Uint8Array(0))).toMatchObject({ code: 'not-a-node-file' })
+    expect(await read(file.slice(0, -10))).toMatchObject({ ok: false })
+    const codes = new Set<string>()
+    // The file has a few hundred kilobytes, so this many samples hit every kind of record several
+    // times.
+    const steps = 300
+    for (let i = 0; i < steps; i++) {
+      const at = Math.floor(((i + 0.5) * file.length) / steps)
+      const changed = file.slice()
+      changed[at]! ^= 0x10
+      const result = await read(changed)
+      if (result.ok) {
+        // Corruption may go undetected only in the snapshot's timestamp and in certificates that
+        // the import cannot verify and skips.
+        expect(result.value.final).toEqual((await store.load())!.final)
+        expect(result.value.networkId).toBe((await contents(file)).networkId)
+      } else codes.add(result.code)
     }
-  )
+    expect([...codes]).toEqual(expect.arrayContaining(['bad-chain', 'bad-certificate']))
+  })
 
   it('rejects a chain whose last certificate is missing or forged', async () => {
     const { batch } = await contents(await exported())

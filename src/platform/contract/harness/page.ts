@@ -2,7 +2,7 @@ import { serveRtc } from '../../browser/rtcBroker.ts'
 import type { Command, HarnessOptions, Reply } from './harness.worker.ts'
 
 /**
- * A minimal page that runs a network in a worker, for e2e/network.spec.ts. The URL hash holds the
+ * A minimal page that runs a network in a worker, for e2e/connection/network.spec.ts. The URL hash holds the
  * options. `window.harness` forwards commands to the worker.
  */
 const worker = new Worker(new URL('./harness.worker.ts', import.meta.url), { type: 'module' })

@@ -1,6 +1,6 @@
 /**
  * Malicious or accidentally harmful scripts, with the outcomes allowed for each. quickjs.test.ts
- * runs them in Node; e2e/agent.spec.ts runs its own list in a real browser.
+ * runs them in Node; e2e/agents/agent.spec.ts runs its own list in a real browser.
  */
 import type { ScriptFailure } from '#agent/script/view'
 

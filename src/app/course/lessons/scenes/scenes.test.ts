@@ -1,4 +1,7 @@
-/** What all scenes share: their openings, their comparisons and their activities. */
+/**
+ * What all scenes share: their openings, their comparisons and their activities.
+ * @module-tag slow
+ */
 import { describe, expect, it } from 'vitest'
 import { nameAt } from '#agent/names'
 import { TIMING } from '#sim/lab/labRun'
@@ -29,7 +32,7 @@ it.each(LESSONS)('shows no result in the opening picture of $slug', async ({ slu
   expect(words).not.toMatch(/final|quorum|fork|halts|proof|owners|undefined/)
 })
 
-describe('a lesson that compares runs', { tags: 'slow' }, () => {
+describe('a lesson that compares runs', () => {
   it.each([
     ['partition', 2],
     ['quorum-overlap', 2],
@@ -103,7 +106,7 @@ describe('an activity', () => {
     }
   })
 
-  it.each([1, 2, 3])('agrees with the simulator about %i nodes that are cut off', { tags: 'slow' }, async count => {
+  it.each([1, 2, 3])('agrees with the simulator about %i nodes that are cut off', async count => {
     const nodes = firstNodes(count)
     const split = await after('partition', [0, 1, ...nodes])
     expect(wordsOf(split.marks).includes('final')).toBe(
