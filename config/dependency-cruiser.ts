@@ -160,6 +160,49 @@ const PLATFORM_FOLDERS = [
   'contract/harness'
 ]
 
+/** The folders of server/, in the same kind of order. */
+const SERVER_FOLDERS = [
+  // The options, `StartError` and the package's files.
+  '.',
+  'library/environment',
+  'library/warnings',
+  // The parts of a room.
+  'data',
+  'data/restore',
+  'node',
+  'notices',
+  'address',
+  'http',
+  'classroom/simulated',
+  'classroom',
+  'apps',
+  'api',
+  'threads',
+  // One room, and the port in front of it.
+  'room',
+  'listener',
+  // The rest of what the library and the commands do.
+  'backup',
+  'peer',
+  'testnet',
+  'submissions',
+  'grading/protocolFiles',
+  'grading/report',
+  'grading',
+  'grading/gradebook',
+  'library',
+  // The command line.
+  'cli/process',
+  'cli/options',
+  'cli/terminal',
+  'cli/agent',
+  'cli/check',
+  'cli/mine',
+  'cli/testnet',
+  'cli',
+  'testing'
+]
+
 /** The parts of the page, in the same kind of order. Each includes its subfolders. */
 const APP_FOLDERS = [
   ...[
@@ -282,6 +325,7 @@ export default {
     ...folderOrder('src/classHost', ['.', 'runtime']),
     ...folderOrder('src/node', NODE_FOLDERS),
     ...folderOrder('src/app', APP_FOLDERS),
+    ...folderOrder('server', SERVER_FOLDERS),
     ...folderOrder('src/agent', AGENT_FOLDERS),
     ...folderOrder('src/platform', PLATFORM_FOLDERS),
     ...layer(

@@ -16,8 +16,8 @@ import { Transaction } from '#core/schema'
 import { compose } from '#core/testing/network'
 import { nodeFastSign } from '#platform/crypto/nodeFast'
 import { readOptions } from './cli/options/options.ts'
-import { openNode } from './node/openNode.ts'
-import { startServer } from './server.ts'
+import { openNode } from './room/openNode.ts'
+import { startServer } from './listener/server.ts'
 
 /** Enough senders to overflow the mempool. */
 const FLOODERS = Math.ceil(MAX_MEMPOOL_TRANSACTIONS / MAX_MEMPOOL_PER_SENDER) + 1

@@ -7,7 +7,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } f
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts'
-import { exportOrImport } from './cli/backup/exportImport.ts'
+import { exportOrImport } from './backup/exportImport.ts'
 import { mine } from './cli/mine/miner.ts'
 import { readOptions } from './cli/options/options.ts'
 import { startNode } from './library/library.ts'

@@ -14,9 +14,9 @@ import { parseProofFile } from '#core/proofs/proofFile'
 import { readKeyFile } from '#node/storage/keyFile'
 import { isSystemFile } from '#platform/server/systemFiles'
 import { mine } from './cli/mine/miner.ts'
-import { openNode } from './node/openNode.ts'
+import { openNode } from './room/openNode.ts'
 import { readOptions } from './cli/options/options.ts'
-import { startServer } from './server.ts'
+import { startServer } from './listener/server.ts'
 import { startNode } from './library/library.ts'
 import { signTransaction } from './library/signTransaction.ts'
 import {
@@ -30,7 +30,7 @@ import {
   RELEASE_DE6050D3,
   scratchFolder
 } from './testing/released.ts'
-import { exportOrImport } from './cli/backup/exportImport.ts'
+import { exportOrImport } from './backup/exportImport.ts'
 
 const POLL = { timeout: scaledTimeout(20_000), interval: 50 }
 const LONG = { timeout: scaledTimeout(120_000) }

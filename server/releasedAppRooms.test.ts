@@ -16,8 +16,8 @@ import { readOptions } from './cli/options/options.ts'
 import { replayRecording } from './cli/replay.ts'
 import { verifyProofFile } from './cli/verifyCommand.ts'
 import { startNode } from './library/library.ts'
-import { openNode } from './node/openNode.ts'
-import { startServer } from './server.ts'
+import { openNode } from './room/openNode.ts'
+import { startServer } from './listener/server.ts'
 import { expectFields, fieldsOf, RELEASE_3DEAA5F0, RELEASE_6670D1E3, RELEASE_7D81F30B } from './testing/released.ts'
 
 const POLL = { timeout: scaledTimeout(60_000), interval: 50 }

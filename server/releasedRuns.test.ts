@@ -16,7 +16,7 @@ import { RECOVERY_REVISION } from '#sim/engine/recoveryRevision'
 import { Simulation } from '#sim/engine/simulation'
 import { readOptions } from './cli/options/options.ts'
 import { replayRecording } from './cli/replay.ts'
-import { openStore } from './server.ts'
+import { openStore } from './data/openStore.ts'
 import {
   RELEASE_3DEAA5F0,
   RELEASE_6670D1E3,

@@ -1,6 +1,6 @@
 import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http'
-import { securityHeadersOf } from '../../server/http/responses.ts'
-import { fileAt } from '../../server/http/staticFiles.ts'
+import { securityHeadersOf } from '../../server/listener/fileResponses.ts'
+import { fileAt } from '../../server/listener/staticFiles.ts'
 
 /**
  * Returns the security headers with which the real server would send a file.

@@ -30,8 +30,8 @@ const TIME_GLOBALS = [
   ...['setTimeout', 'setInterval', 'setImmediate', 'clearTimeout', 'clearInterval', 'clearImmediate'],
   ...['Date', 'performance', 'queueMicrotask', 'process.nextTick']
 ]
-const REAL_TIME = join(root, 'server/library/realTime.ts')
-const REAL_BUFFERS = join(root, 'server/library/realBuffers.ts')
+const REAL_TIME = join(root, 'server/library/environment/realTime.ts')
+const REAL_BUFFERS = join(root, 'server/library/environment/realBuffers.ts')
 
 const realTimerPromisesPlugin: Plugin = {
   name: 'real-timer-promises',

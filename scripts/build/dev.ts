@@ -20,7 +20,7 @@ function start([file = '', ...args]: string[], env: Record<string, string>, chan
   })
 }
 
-const server = start([process.execPath, 'server/main.ts'], { PORT: String(SERVER_PORT) }, ['ipc'])
+const server = start([process.execPath, 'server/cli/main.ts'], { PORT: String(SERVER_PORT) }, ['ipc'])
 const vite = start(toolCommand('vite'), { QUORUMBLE_DEV_SERVER: `http://127.0.0.1:${SERVER_PORT}` })
 
 let stopping = false

@@ -22,7 +22,7 @@ const [command = ''] = args
 const isSubcommand = SUBCOMMANDS.includes(command)
 if (!onlyPrintsInfo && !WITHOUT_PAGE.includes(command)) ensurePageBuilt('npm start')
 
-const entryPoint = join(root, isSubcommand ? 'server/cli/command.ts' : 'server/main.ts')
+const entryPoint = join(root, isSubcommand ? 'server/cli/command.ts' : 'server/cli/main.ts')
 // The server shuts down when the IPC channel closes, so also if this process is killed.
 const server = spawn(process.execPath, [entryPoint, ...args], {
   // Files are relative to the folder in which the user ran npm. The data folder of the server or a

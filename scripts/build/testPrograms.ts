@@ -11,7 +11,7 @@ import { ensurePageBuilt } from './buildPage.ts'
 import { root } from './runCommand.ts'
 
 const ENTRIES = {
-  server: 'server/main.ts',
+  server: 'server/cli/main.ts',
   command: 'server/cli/command.ts',
   library: 'server/library/library.ts',
   changingServer: 'scripts/test/fixtures/changingServer.ts',

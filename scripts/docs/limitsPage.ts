@@ -183,12 +183,12 @@ could sign a vote that conflicts with an earlier one.
 
 | Limit | Value | Beyond it |
 |---|---|---|
-| TCP connections | ${limit('server/http/frontServer.ts', 'MAX_CONNECTIONS')} | A new connection replaces the one that has been idle longest, or the oldest HTTP request. |
+| TCP connections | ${limit('server/listener/frontServer.ts', 'MAX_CONNECTIONS')} | A new connection replaces the one that has been idle longest, or the oldest HTTP request. |
 | WebSockets | ${limit('server/http/relayGate.ts', 'RELAY_LIMITS.maxSockets')}, and ${limit('server/http/relayGate.ts', 'RELAY_LIMITS.maxSocketsPerAddress')} from one IP address | Further ones are refused. |
 | Traffic from one WebSocket | ${limit('server/http/relayGate.ts', 'RELAY_LIMITS.bytesPerSecond')}, after a burst of ${limit('server/http/relayGate.ts', 'RELAY_LIMITS.burstBytes')} | The server reads more slowly. |
-| Time to send a request's headers | ${limit('server/http/frontServer.ts', 'HEADERS_TIMEOUT_MS')} | The connection is closed. |
+| Time to send a request's headers | ${limit('server/listener/frontServer.ts', 'HEADERS_TIMEOUT_MS')} | The connection is closed. |
 | Open event streams | ${limit('server/http/eventStreams.ts', 'MAX_BLOCK_STREAMS')} of blocks, and ${limit('server/http/eventStreams.ts', 'MAX_STATUS_STREAMS')} of each status | The answer is 503, with \`too-many-listeners\`. |
-| Time for which the node may hang | ${limit('server/http/httpApi.ts', 'MAX_TICK_AGE_MS')} | \`/healthz\` answers 503. |
+| Time for which the node may hang | ${limit('server/api/httpApi.ts', 'MAX_TICK_AGE_MS')} | \`/healthz\` answers 503. |
 
 ## What a peer may send
 
@@ -232,11 +232,11 @@ Each [message](messages.md#wire-format) also has a maximum size.
 | Handler calls in one run | ${limit(WORKBENCH, 'WORKBENCH_LIMITS.steps')} | The run is reported as a flood. |
 | Messages, timers and decisions of one handler call | ${limit(WORKBENCH, 'WORKBENCH_LIMITS.actionsPerStep')} | The handler throws a \`RangeError\`. |
 | A message | ${limit(WORKBENCH, 'WORKBENCH_LIMITS.messageLength')} characters of JSON | The handler throws a \`RangeError\`. |
-| Steps of a search outside the browser | ${limit('server/library/protocolOptions.ts', 'STEPS_PER_RUN')} for each run, and at least ${limit('server/library/protocolOptions.ts', 'MIN_STEP_LIMIT')} | The search gives up. \`--step-limit\` allows more. |
-| Processor time of one run in \`quorumble check\` | ${limit('server/library/protocolSearch.ts', 'RUN_CPU_SECONDS')} | The search gives up. |
+| Steps of a search outside the browser | ${limit('server/grading/protocolOptions.ts', 'STEPS_PER_RUN')} for each run, and at least ${limit('server/grading/protocolOptions.ts', 'MIN_STEP_LIMIT')} | The search gives up. \`--step-limit\` allows more. |
+| Processor time of one run in \`quorumble check\` | ${limit('server/grading/protocolSearch.ts', 'RUN_CPU_SECONDS')} | The search gives up. |
 | An assignment | ${limit('src/shared/workbench/assignment.ts', 'MAX_STAGES')} stages of ${limit('src/shared/workbench/assignment.ts', 'MAX_POINTS')} points each | The assignment is refused. |
-| A zip archive of submissions | ${limit('server/cli/submissions/submittedFiles.ts', 'MAX_ARCHIVE_BYTES')} and ${limit('server/cli/submissions/zipArchive.ts', 'MAX_ENTRIES')} entries | The archive is refused. Unpack it, and name the folder. |
-| One student's code files | ${limit('server/cli/check/submissions/candidates.ts', 'MAX_STUDENT_FILES')}, in ${limit('server/cli/submissions/submittedFiles.ts', 'MAX_FOLDER_DEPTH')} levels of folders | The rest is not searched for the protocol. |
-| One student's own zip archives | ${limit('server/cli/submissions/attempts.ts', 'MAX_STUDENT_ARCHIVES')}, of ${limit('server/cli/submissions/attempts.ts', 'MAX_STUDENT_ARCHIVE_BYTES')} each | The archive is not opened, and the report says so. |
+| A zip archive of submissions | ${limit('server/submissions/submittedFiles.ts', 'MAX_ARCHIVE_BYTES')} and ${limit('server/submissions/zipArchive.ts', 'MAX_ENTRIES')} entries | The archive is refused. Unpack it, and name the folder. |
+| One student's code files | ${limit('server/grading/protocolFiles/candidates.ts', 'MAX_STUDENT_FILES')}, in ${limit('server/submissions/submittedFiles.ts', 'MAX_FOLDER_DEPTH')} levels of folders | The rest is not searched for the protocol. |
+| One student's own zip archives | ${limit('server/submissions/attempts.ts', 'MAX_STUDENT_ARCHIVES')}, of ${limit('server/submissions/attempts.ts', 'MAX_STUDENT_ARCHIVE_BYTES')} each | The archive is not opened, and the report says so. |
 `
 }

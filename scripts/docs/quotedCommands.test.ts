@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { readOptions } from '#server/cli/options/options'
 import { SERVER_FLAGS } from '#server/cli/options/serverFlags'
-import { TESTNET_FLAGS } from '#server/testnet/command'
+import { TESTNET_FLAGS } from '#server/cli/testnet/testnetCommand'
 import { FLAGS as SIM_FLAGS } from '#sim/cli/flags'
 import { root } from '../build/runCommand.ts'
 import { currentManual } from './manualExamples.ts'
@@ -26,7 +26,7 @@ const pages = [...currentManual().pages]
 const OPTION_FILES: Record<string, string> = {
   start: 'server/cli/options/serverFlags.ts',
   sim: 'src/sim/cli/flags.ts',
-  testnet: 'server/testnet/command.ts'
+  testnet: 'server/cli/testnet/testnetCommand.ts'
 }
 const SPECS = globSync('e2e/**/*.spec.ts', { cwd: root }).map(read)
 

@@ -10,7 +10,7 @@ import { TIMEOUT_MS, waitFor } from './installation.ts'
 import type { Installation, Program } from './installation.ts'
 import type { ClassBoard, ClassUpdate, TeacherCommand } from '#shared/classroom/classroom'
 import type { Status } from '#shared/views/status'
-import type { TestnetSummary } from '#server/testnet/commandOutput'
+import type { TestnetSummary } from '#server/cli/testnet/testnetOutput'
 import type { IncomingMessage } from 'node:http'
 
 /** Each may rely on those before it. */

@@ -11,7 +11,7 @@
 import { KillHarness, type KillStats } from '#e2e/support/killHarness'
 import { createSmallDisk, hasSmallDisks } from '#scripts/test/fixtures/smallDisk'
 import { openLevelStore } from '#platform/server/levelStore'
-import { storeDirectory } from '#server/node/dataDirectory'
+import { storeDirectory } from '#server/data/dataDirectory'
 import { parseFlags } from '../build/parseFlags.ts'
 
 /** The size of the server's disk, which holds the chain of the longest run. */

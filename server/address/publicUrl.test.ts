@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { readOptions } from '../cli/options/options.ts'
-import { publicMultiaddrs } from '../node/publicMultiaddrs.ts'
+import { publicMultiaddrs } from './publicMultiaddrs.ts'
 import { adapter } from '../testing/adapters.ts'
 import { typedAddress } from './publicUrl.ts'
 

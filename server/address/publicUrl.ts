@@ -1,6 +1,6 @@
 /** Validates `--public-url`, and formats a page's URL for people who will type it. */
 import { domainToUnicode } from 'node:url'
-import { StartError } from '../cli/startError.ts'
+import { StartError } from '../startError.ts'
 import { listensEverywhere } from './hostAddresses.ts'
 
 /** The maximum length of a page's URL. A longer one makes a QR code too dense for a projector. */

@@ -7,7 +7,7 @@ import { checkAppSize, checkSelfContained, decodeAppFile } from '#shared/apps/ap
 import type { AppFile } from '#shared/apps/apps'
 import { expandHome } from '#platform/server/homePath'
 import { printError } from '#platform/server/output'
-import { StartError } from '../cli/startError.ts'
+import { StartError } from '../startError.ts'
 import { newApp } from './hostedApps.ts'
 import type { HostedApps } from './hostedApps.ts'
 

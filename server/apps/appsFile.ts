@@ -5,7 +5,7 @@ import { AppFileSchema, AppId, RoomAppSchema } from '#shared/apps/appSchemas'
 import { parseJson } from '#shared/parse'
 import { describeWriteFailure, draftOf, syncFolderIfPossible } from '#platform/server/atomicFile'
 import { removeWithRetry } from '#platform/server/lockedFiles'
-import { readDataFile, writeDataFile } from '../node/dataFile.ts'
+import { readDataFile, writeDataFile } from '../data/dataFile.ts'
 
 const FILE_NAME = 'apps.json'
 /** Increment this when the file's contents change, and migrate the earlier ones. */

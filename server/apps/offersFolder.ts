@@ -12,7 +12,7 @@ import {
   writeAtomically
 } from '#platform/server/atomicFile'
 import { removeWithRetry } from '#platform/server/lockedFiles'
-import { readStoredFile } from '../node/dataFile.ts'
+import { readStoredFile } from '../data/dataFile.ts'
 import { HostedApp } from './appsFile.ts'
 
 const OFFERS_FOLDER = 'offers'

@@ -6,8 +6,8 @@ import { createClassRecordWriter, NO_PAST, parseClassRecord, parsePastRecord } f
 import type { ClassDocument, ClassRecord, ClassStorage, PastRecord } from '#classHost/runtime/classRecord'
 import { parseMatchRecord, withMatch } from '#classHost/runtime/matchRecord'
 import { isNoSpace } from '#platform/server/diskSpace'
-import { readDataFile, writeDataFile } from '../node/dataFile.ts'
-import type { DataFileName } from '../node/dataFile.ts'
+import { readDataFile, writeDataFile } from '../data/dataFile.ts'
+import type { DataFileName } from '../data/dataFile.ts'
 
 const FILE_NAMES: Record<ClassDocument, DataFileName> = {
   class: 'class.json',

@@ -17,7 +17,7 @@ const AUTHORS = 20
 
 async function startProcess(folder: string) {
   const [data, port] = [join(folder, 'data'), await findFreePort()]
-  const args = [join(import.meta.dirname, '../main.ts'), '--data', data, '--port', String(port)]
+  const args = [join(import.meta.dirname, '../cli/main.ts'), '--data', data, '--port', String(port)]
   const server = spawn(process.execPath, [...args, '--no-practice-nodes'], {
     env: { ...process.env, XDG_STATE_HOME: folder },
     stdio: ['ignore', 'pipe', 'inherit']

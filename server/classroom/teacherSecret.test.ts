@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { StartError } from '../cli/startError.ts'
+import { StartError } from '../startError.ts'
 import { isSameSecret, loadOrCreateTeacherSecret, readTeacherSecret } from './teacherSecret.ts'
 
 describe('loadOrCreateTeacherSecret', () => {

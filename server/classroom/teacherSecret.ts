@@ -7,7 +7,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describeWriteFailure, writePrivateFile } from '#platform/server/atomicFile'
 import { createPrivateFolder, ignoreFileInGit } from '#platform/server/gitIgnore'
-import { StartError } from '../cli/startError.ts'
+import { StartError } from '../startError.ts'
 
 const FILE_NAME = 'teacher'
 const SECRET_PATTERN = /^[\w-]{22}$/

@@ -1,7 +1,7 @@
 /** Makes a command that root runs in a service's data folder, as with `sudo`, count as one of that service. */
 import { becomeOwner, giveToOwner, giveToOwnerAtEnd, otherOwnerOf, ownerOf } from '#platform/server/folderOwner'
-import { readOriginMark } from '../node/restore/originMark.ts'
-import type { ServerOptions } from './options/options.ts'
+import { readOriginMark } from '../data/restore/originMark.ts'
+import type { ServerOptions } from '../serverOptions.ts'
 
 /** Only root may listen on a port below this one. */
 const FIRST_UNPRIVILEGED_PORT = 1024

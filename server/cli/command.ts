@@ -6,12 +6,12 @@
 import { surviveClosedPipe } from '#platform/server/output'
 import { suggestion, withoutPassword } from '#platform/server/argumentErrors'
 import { reportConsumedFlag } from './options/flags.ts'
-import { StartError } from './startError.ts'
+import { StartError } from '../startError.ts'
 import { exitOnStartError, run } from './run.ts'
 import { endWithParent, runUntilShutdown } from './process/shutdown.ts'
-import { DIST } from '../server.ts'
-import { runtimeObstacle } from '../library/otherRuntimes.ts'
-import { userFolder } from './userFolder.ts'
+import { DIST } from '../packageFiles.ts'
+import { runtimeObstacle } from '../library/environment/otherRuntimes.ts'
+import { userFolder } from './options/userFolder.ts'
 
 const COMMANDS_HELP = `Quorumble: consensus you can poke.
 
@@ -70,7 +70,7 @@ async function miner(): Promise<void> {
 }
 
 async function testnet(): Promise<void> {
-  await (await import('../testnet/command.ts')).runTestnetCommand(commandArgs)
+  await (await import('./testnet/testnetCommand.ts')).runTestnetCommand(commandArgs)
 }
 
 async function simulator(): Promise<void> {
@@ -87,7 +87,7 @@ async function server(): Promise<void> {
       `Unknown command "${withoutPassword(command)}".${suggestion(command, [...COMMANDS.keys(), '--help', '--version'])} Run "quorumble --help" for the list of commands.`
     )
   if (command === '--help' || command === '-h') console.log(COMMANDS_HELP)
-  await run(async (store, options) => (await import('../node/openNode.ts')).openNode(store, options), userFolder())
+  await run(async (store, options) => (await import('../room/openNode.ts')).openNode(store, options), userFolder())
 }
 
 const COMMANDS = new Map(

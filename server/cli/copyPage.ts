@@ -6,7 +6,7 @@ import { describeWriteFailure } from '#platform/server/atomicFile'
 import { isNoSpace } from '#platform/server/diskSpace'
 import { removeWithRetry, renameWithRetry, retryWhileLocked } from '#platform/server/lockedFiles'
 import { isHiddenFile, isSystemFile } from '#platform/server/systemFiles'
-import { StartError } from './startError.ts'
+import { StartError } from '../startError.ts'
 
 /** Recognises the index.html of an earlier copy. */
 const QUORUMBLE_TITLE = /<title>Quorumble/

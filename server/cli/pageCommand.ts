@@ -4,7 +4,7 @@ import { expandHome } from '#platform/server/homePath'
 import { parseServerAddress } from '../node/roomDiscovery.ts'
 import { formatFlags, HELP_FLAG, readFlags } from './options/flags.ts'
 import type { FlagTable } from './options/flags.ts'
-import { StartError } from './startError.ts'
+import { StartError } from '../startError.ts'
 
 const PAGE_FLAGS = {
   room: {

@@ -8,14 +8,14 @@ import { readOptions } from './options/options.ts'
 import { DEFAULT_DATA_DIRECTORY, HELP, SERVER_FLAGS } from './options/serverFlags.ts'
 import { readVariable } from './options/variables.ts'
 import { onShutdown, runUntilShutdown } from './process/shutdown.ts'
-import { StartError } from './startError.ts'
-import { iceServerNotice } from '../http/iceServers.ts'
-import { startServer } from '../server.ts'
-import type { OpenNode } from '../server.ts'
-import { printTeacherUrl } from './teacherUrl.ts'
-import { addressChange, banner } from './terminal.ts'
-import type { Terminal } from './terminal.ts'
-import { version } from '../version.ts'
+import { StartError } from '../startError.ts'
+import { iceServerNotice } from '../address/iceServers.ts'
+import { startServer } from '../listener/server.ts'
+import type { OpenNode } from '../room/openedNode.ts'
+import { printTeacherUrl } from './terminal/teacherUrl.ts'
+import { addressChange, banner } from './terminal/terminal.ts'
+import type { Terminal } from './terminal/terminal.ts'
+import { version } from '../packageFiles.ts'
 import { printError, printLine } from '#platform/server/output'
 
 /**
@@ -37,7 +37,7 @@ export async function run(openNode: OpenNode, dataDirectory: string | null = DEF
     if (options.replay !== null)
       return printLine(await (await import('./replay.ts')).replayRecording(options, options.replay))
     if (options.transfer !== null)
-      return printLine(await (await import('./backup/exportImport.ts')).exportOrImport(options))
+      return printLine(await (await import('../backup/exportImport.ts')).exportOrImport(options))
     const server = await runUntilShutdown(() => startServer(options, openNode))
     const terminal = (): Terminal => ({
       isTTY: process.stdout.isTTY,

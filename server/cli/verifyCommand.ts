@@ -7,8 +7,8 @@ import { expandHome } from '#platform/server/homePath'
 import { ProofChecker } from '#tab/proofChecker'
 import { formatFlags, HELP_FLAG, readFlags } from './options/flags.ts'
 import type { FlagTable } from './options/flags.ts'
-import { StartError } from './startError.ts'
-import { readTextFile } from './textFile.ts'
+import { StartError } from '../startError.ts'
+import { readTextFile } from './options/textFile.ts'
 
 const VERIFY_FLAGS = {
   network: { value: '<id>', help: 'fail unless the proof leads back to the genesis of this network' },

@@ -4,10 +4,10 @@ import { readFileSync } from 'node:fs'
 import { expect, it, onTestFinished } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts'
 import { isLocalClient } from './requestAddress.ts'
-import { openNode } from '../node/openNode.ts'
+import { openNode } from '../room/openNode.ts'
 import { readOptions } from '../cli/options/options.ts'
-import { openPeer } from '../node/peer.ts'
-import { startServer } from '../server.ts'
+import { openPeer } from '../peer/peer.ts'
+import { startServer } from '../listener/server.ts'
 import { scratchFolder } from '../testing/released.ts'
 
 const OWN_ADDRESS = Object.values(networkInterfaces()).flat().at(-1).address

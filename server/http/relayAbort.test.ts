@@ -7,7 +7,7 @@ import { createNode } from '#platform/libp2p/createNode'
 import { withCustomSocket } from '#platform/libp2p/workarounds/customSocket'
 import { openSocket } from '#platform/server/openSocket'
 import { SharedPort } from '#platform/server/sharedPort'
-import { FrontServer } from './frontServer.ts'
+import { FrontServer } from '../listener/frontServer.ts'
 import { RelayGate } from './relayGate.ts'
 
 const TIMEOUT_MS = scaledTimeout(10_000)

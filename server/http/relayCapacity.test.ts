@@ -14,7 +14,7 @@ import { MAX_TABS_PER_RELAY } from '#platform/libp2p/limits'
 import { directoryProtocol } from '#platform/libp2p/protocols'
 import { createTabNetwork } from '#platform/libp2p/tabNode'
 import { createRelayNetwork } from '#platform/server/relayNode'
-import { FrontServer } from './frontServer.ts'
+import { FrontServer } from '../listener/frontServer.ts'
 import { RelayGate } from './relayGate.ts'
 import { relayMultiaddr } from './requestAddress.ts'
 

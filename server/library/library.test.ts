@@ -5,7 +5,7 @@ import { newKey, signTransaction, startNode } from './library.ts'
 
 const peer = vi.hoisted(() => ({ height: 0, listeners: new Set<(update) => void>() }))
 
-vi.mock('../node/peer.ts', () => ({
+vi.mock('../peer/peer.ts', () => ({
   openPeer: async () => ({
     node: {
       status: () => ({ finalHeight: peer.height }),

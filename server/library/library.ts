@@ -9,16 +9,16 @@ import type { OutboxStore } from '#library/outbox/outboxStore'
 import type { Testnet, TestnetOptions } from '../testnet/types.ts'
 import { checkNodeOptions } from '#library/nodeOptions'
 import { expandHome } from '#platform/server/homePath'
-import { startErrorOf } from '../cli/startError.ts'
-import type { PeerOptions } from '../node/peer.ts'
-import type { ReportedGrade as Grade } from './protocolGrade.ts'
-import type { ProtocolOptions } from './protocolOptions.ts'
+import { startErrorOf } from '../startError.ts'
+import type { PeerOptions } from '../peer/peer.ts'
+import type { ReportedGrade as Grade } from '../grading/protocolGrade.ts'
+import type { ProtocolOptions } from '../grading/protocolOptions.ts'
 import type { JoinOptions } from '#library/joinOptions'
 import type { RunningLightNode } from '#library/runningLightNode'
 import type { RunningNode } from '#library/runningNode'
 import type { Newcomer, Unsigned } from './signTransaction.ts'
-import { runtimeObstacle } from './otherRuntimes.ts'
-import { domObstacle, fakeTimersObstacle } from './testEnvironment.ts'
+import { runtimeObstacle } from './environment/otherRuntimes.ts'
+import { domObstacle, fakeTimersObstacle } from './environment/testEnvironment.ts'
 
 export type {
   Grade,
@@ -127,7 +127,7 @@ export async function startNode(options: NodeOptions | LightNodeOptions): Promis
     runtimeObstacle('startNode') ?? fakeTimersObstacle() ?? domObstacle('startNode') ?? checkNodeOptions(options)
   if (obstacle !== null) throw startErrorOf(obstacle)
   const node = await (options.role === 'light' ? startLightNode(options) : startFullNode(options))
-  const { warnOfShortenedName } = await import('./shortenedName.ts')
+  const { warnOfShortenedName } = await import('./warnings/shortenedName.ts')
   warnOfShortenedName(options.name, node.status().name)
   return node
 }
@@ -144,7 +144,7 @@ async function startLightNode(options: LightNodeOptions): Promise<RunningLightNo
       code: 'bad-option',
       message: "'key' must be the text of a key file. Read the file as UTF-8, or pass the value from newKey()."
     })
-  const { warnOfUnknownOptions } = await import('./unknownOptions.ts')
+  const { warnOfUnknownOptions } = await import('./warnings/unknownOptions.ts')
   warnOfUnknownOptions('startNode() for a light node', options, [
     'join',
     'role',
@@ -154,9 +154,9 @@ async function startLightNode(options: LightNodeOptions): Promise<RunningLightNo
     'networkId',
     'checkpoint'
   ])
-  const { openLightPeer } = await import('../node/lightPeer.ts')
+  const { openLightPeer } = await import('../peer/lightPeer.ts')
   const { lightNodeHandle } = await import('#library/lightNodeHandle')
-  const { warnOfUnknownFields } = await import('./unknownFields.ts')
+  const { warnOfUnknownFields } = await import('./warnings/unknownFields.ts')
   const { printReport } = await import('#platform/server/output')
   const dataDirectory = data == null ? null : expandHome(data)
   const { node, stop } = await openLightPeer({ join, name: name ?? null, dataDirectory, key, networkId, checkpoint })
@@ -179,15 +179,15 @@ async function startLightNode(options: LightNodeOptions): Promise<RunningLightNo
 
 async function startFullNode(options: NodeOptions): Promise<RunningNode> {
   const { join, name, data, agent } = options
-  const { warnOfUnknownOptions } = await import('./unknownOptions.ts')
+  const { warnOfUnknownOptions } = await import('./warnings/unknownOptions.ts')
   if (![undefined, 'full'].includes(options.role))
     process.emitWarning("startNode() starts a full node, because 'role' is neither 'full' nor 'light'.", {
       code: 'QUORUMBLE_UNKNOWN_OPTION'
     })
   warnOfUnknownOptions('startNode()', options, ['join', 'role', 'name', 'data', 'agent'])
   warnOfUnknownOptions('The agent of startNode()', agent, ['toml', 'script', 'onMessage'])
-  const { openPeer } = await import('../node/peer.ts')
-  const { nodeHandle } = await import('./nodeHandle.ts')
+  const { openPeer } = await import('../peer/peer.ts')
+  const { nodeHandle } = await import('../peer/nodeHandle.ts')
   const dataDirectory = data == null ? null : expandHome(data)
   const peer = await openPeer({ join, name: name ?? null, dataDirectory, ...programOf(agent) })
   const { ForgottenTransactions } = await import('./forgottenTransactions.ts')

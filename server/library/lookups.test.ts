@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { readOptions } from '../cli/options/options.ts'
-import { openNode } from '../node/openNode.ts'
-import { startServer } from '../server.ts'
+import { openNode } from '../room/openNode.ts'
+import { startServer } from '../listener/server.ts'
 import { startNode } from './library.ts'
 
 it('sees the same final blocks, transaction and account as the server', async () => {

@@ -9,7 +9,7 @@ import type { OutboxContents } from '#library/outbox/privateStore'
 import { PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
 import { isNoSpace } from '#platform/server/diskSpace'
 import { renameWithRetry } from '#platform/server/lockedFiles'
-import { startErrorOf } from '../cli/startError.ts'
+import { startErrorOf } from '../startError.ts'
 
 /** Increment this when the file's contents change, and migrate the earlier ones. */
 const VERSION = 1

@@ -17,8 +17,8 @@ import { readKeyFile, writeKeyFile } from '#node/storage/keyFile'
 import { payloadOf } from '#node/transactions/payloads'
 import { parseIntent } from '#node/intents/intents'
 import { badOption } from '#library/failures'
-import { warnOfShortenedName } from './shortenedName.ts'
-import { warnOfUnknownFields } from './unknownFields.ts'
+import { warnOfShortenedName } from './warnings/shortenedName.ts'
+import { warnOfUnknownFields } from './warnings/unknownFields.ts'
 
 /**
  * The error returned for a transaction that only a running node can build, because it refers to

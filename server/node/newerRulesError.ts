@@ -1,5 +1,5 @@
 import { NewerRulesError } from '#node/storage/restoreTree'
-import { startErrorOf } from '../cli/startError.ts'
+import { startErrorOf } from '../startError.ts'
 
 /** Turns the error of a stored chain that needs a later release into a `StartError`, and returns any other unchanged. */
 export const explainNewerRules = (error: unknown): unknown =>

@@ -5,8 +5,8 @@ import type { Room } from '#library/discovery/fetchRoom'
 import { findPinnedRoom } from '#library/discovery/pinnedRoom'
 import type { PinnedRoom } from '#library/discovery/pinnedRoom'
 import type { JoinOptions } from '#library/joinOptions'
-import { StartError, startErrorOf } from '../cli/startError.ts'
-import { version } from '../version.ts'
+import { StartError, startErrorOf } from '../startError.ts'
+import { version } from '../packageFiles.ts'
 
 export type { Room }
 

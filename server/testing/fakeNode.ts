@@ -6,7 +6,7 @@ import type { Status } from '#shared/views/status'
 import type { NodeSlices } from '#shared/views/update'
 import { FinalWaiters } from '#node/runtime/lookups/finalWaiters'
 import type { ServerNode } from '../node/serverNode.ts'
-import { version } from '../version.ts'
+import { version } from '../packageFiles.ts'
 
 const hex = (digit: string): string => digit.repeat(64)
 

@@ -4,10 +4,10 @@ import { expect, onTestFinished } from 'vitest'
 import type { NodeStore } from '#node/ports'
 import type { NodeRuntime } from '#node/runtime/nodeRuntime'
 import { scaledTimeout } from '#scripts/test/timeouts'
-import type { ServerOptions } from '../cli/options/options.ts'
-import { openNode } from '../node/openNode.ts'
-import { startServer } from '../server.ts'
-import type { OpenNode } from '../server.ts'
+import type { ServerOptions } from '../serverOptions.ts'
+import { openNode } from '../room/openNode.ts'
+import { startServer } from '../listener/server.ts'
+import type { OpenNode } from '../room/openedNode.ts'
 
 export const POLL = { timeout: scaledTimeout(60_000), interval: 50 }
 

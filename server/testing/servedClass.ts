@@ -7,8 +7,8 @@ import { classMessageHash } from '#classHost/classSigning'
 import { toHex } from '#core/encoding/bytes'
 import { signerAt } from '#core/testing/network'
 import { readOptions } from '../cli/options/options.ts'
-import { openNode } from '../node/openNode.ts'
-import { startServer } from '../server.ts'
+import { openNode } from '../room/openNode.ts'
+import { startServer } from '../listener/server.ts'
 import { scratchFolder } from './released.ts'
 
 export async function serveClass(data = scratchFolder(), ...args: string[]) {

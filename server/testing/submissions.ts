@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { zipSync } from 'fflate'
 import { onTestFinished, vi } from 'vitest'
-import { findSubmissions } from '../cli/check/submissions/submissions.ts'
+import { findSubmissions } from '../grading/protocolFiles/submissions.ts'
 import { scratchFolder } from './released.ts'
 
 export type Files = Record<string, string | Buffer>

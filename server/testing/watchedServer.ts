@@ -4,10 +4,10 @@ import { expect, onTestFinished, vi } from 'vitest'
 import type { NodeStore } from '#node/ports'
 import { scaledTimeout } from '#scripts/test/timeouts'
 import { readOptions } from '../cli/options/options.ts'
-import type { ServerOptions } from '../cli/options/options.ts'
-import { openNode } from '../node/openNode.ts'
-import { startServer } from '../server.ts'
-import type { OpenedNode } from '../server.ts'
+import type { ServerOptions } from '../serverOptions.ts'
+import { openNode } from '../room/openNode.ts'
+import { startServer } from '../listener/server.ts'
+import type { OpenedNode } from '../room/openedNode.ts'
 
 export const EVENTUALLY = { timeout: scaledTimeout(60_000), interval: 50 }
 

@@ -13,7 +13,7 @@ import {
   RELEASE_DE6050D3
 } from '../testing/released.ts'
 import { advance, balances, TESTNET_TEST } from '../testing/testnet.ts'
-import { summarise } from './commandOutput.ts'
+import { summarise } from '../cli/testnet/testnetOutput.ts'
 
 async function resume(samples, name, final, folder = 'data') {
   onTestFinished(samples.setClock())

@@ -1,7 +1,7 @@
 /** Starts the parts of a testnet in order, and stops them again if any fails. */
-import { StartError } from '../cli/startError.ts'
-import { runtimeObstacle } from '../library/otherRuntimes.ts'
-import { domObstacle, fakeTimersObstacle } from '../library/testEnvironment.ts'
+import { StartError } from '../startError.ts'
+import { runtimeObstacle } from '../library/environment/otherRuntimes.ts'
+import { domObstacle, fakeTimersObstacle } from '../library/environment/testEnvironment.ts'
 import { lockChain, planChain, writeManifest } from './chainPlan.ts'
 import { Cluster } from './cluster.ts'
 import { openGateway } from './gateway.ts'

@@ -1,6 +1,6 @@
 import type { FailureCode } from '#shared/failureCodes'
-import { StartError } from '../cli/startError.ts'
-import type { Obstacle } from '../library/testEnvironment.ts'
+import { StartError } from '../startError.ts'
+import type { Obstacle } from '../library/environment/testEnvironment.ts'
 import type { TestnetFailure } from './types.ts'
 
 /** An expected failure. It is a `StartError`, so the command prints it without a stack trace. */

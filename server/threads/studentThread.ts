@@ -3,19 +3,12 @@
  * the HTTP server and the relay.
  */
 import { Worker } from 'node:worker_threads'
-import type { FromThread, StudentRoom, ToThread } from '../classroom/simulated/threadMessages.ts'
-
-export interface StudentThread {
-  post(message: ToThread): void
-  /** Terminates the thread, which closes its sockets and databases. */
-  end(): Promise<unknown>
-}
-
-export interface StudentThreadEvents {
-  onMessage(message: FromThread): void
-  /** Called if the thread has ended because of an error. */
-  onCrash(reason: string): void
-}
+import type {
+  FromThread,
+  StudentRoom,
+  StudentThread,
+  StudentThreadEvents
+} from '../classroom/simulated/threadMessages.ts'
 
 export function startStudentThread(room: StudentRoom, events: StudentThreadEvents): StudentThread {
   const worker = new Worker(new URL('./studentService.ts', import.meta.url), { workerData: room, execArgv: [] })

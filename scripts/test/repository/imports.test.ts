@@ -53,7 +53,11 @@ const TARGETS = [
   'src/classHost/roster.ts',
   'src/tab/nodeService.ts',
   'workers/node.worker.ts',
-  'server/main.ts'
+  'server/startError.ts',
+  'server/room/openRoom.ts',
+  'server/listener/frontServer.ts',
+  'server/cli/options/flags.ts',
+  'server/cli/main.ts'
 ]
 
 /**
@@ -157,9 +161,16 @@ const CASES: [from: string, to: string, kind: 'value' | 'type', rule: string | n
   ['server/a.ts', 'src/platform/server/http.ts', 'value', null],
   ['server/a.ts', 'src/shared/views/status.ts', 'type', null],
   ['server/a.ts', 'src/app/glyphs.ts', 'value', 'no-import-of-app'],
-  ['src/node/a.ts', 'server/main.ts', 'value', 'no-import-of-entry-points'],
+  ['server/room/a.ts', 'server/startError.ts', 'value', null],
+  ['server/listener/a.ts', 'server/room/openRoom.ts', 'value', null],
+  ['server/cli/a.ts', 'server/listener/frontServer.ts', 'value', null],
+  ['server/room/a.ts', 'server/listener/frontServer.ts', 'type', 'folder-order'],
+  ['server/library/a.ts', 'server/cli/options/flags.ts', 'type', 'folder-order'],
+  ['server/a.ts', 'server/cli/main.ts', 'value', 'folder-order'],
+  ['server/common/a.ts', 'server/startError.ts', 'value', 'folder-not-in-order'],
+  ['src/node/a.ts', 'server/cli/main.ts', 'value', 'no-import-of-entry-points'],
   ['e2e/a.spec.ts', 'src/core/encoding/bytes.ts', 'value', 'no-source-import-in-e2e'],
-  ['e2e/a.spec.ts', 'server/main.ts', 'value', 'no-source-import-in-e2e'],
+  ['e2e/a.spec.ts', 'server/cli/main.ts', 'value', 'no-source-import-in-e2e'],
   ['src/core/a.ts', 'chess.js', 'value', 'declared']
 ]
 

@@ -15,11 +15,11 @@ import { machineSlowdown, scaledTimeout } from '#scripts/test/timeouts'
 import type { ClassBoard, ExperimentName, TeacherCommand } from '#shared/classroom/classroom'
 import type { AgentView } from '#shared/views/agents'
 import { findFreePort } from '#platform/server/freePort'
-import { simulatedDirectory } from '../../node/dataDirectory.ts'
+import { simulatedDirectory } from '../../data/dataDirectory.ts'
 import { STOP_CHANNEL, stopCleanly } from '../../testing/stopCleanly.ts'
 import { readTeacherSecret } from '../teacherSecret.ts'
 
-const MAIN = fileURLToPath(new URL('../../main.ts', import.meta.url))
+const MAIN = fileURLToPath(new URL('../../cli/main.ts', import.meta.url))
 const STUDENTS = 6
 /** A busy machine gets slower blocks, but each student must still have a turn in an experiment. */
 const INTERVAL_MS = Math.min(2000, Math.ceil(1000 * machineSlowdown()))

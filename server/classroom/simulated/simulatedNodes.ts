@@ -14,10 +14,9 @@ import { toHex } from '#core/encoding/bytes'
 import { MAX_SIMULATED_STUDENTS } from '#classHost/runtime/simulatedClass'
 import type { SimulatedNodes } from '#classHost/runtime/simulatedClass'
 import type { ServerNode } from '../../node/serverNode.ts'
-import type { StudentThread, StudentThreadEvents } from '../../threads/studentThread.ts'
+import type { StudentThread, StudentThreadEvents, FromThread, StudentRoom, ToThread } from './threadMessages.ts'
 import { DepartedStudents } from './departedStudents.ts'
 import { StoredBots } from './storedBots.ts'
-import type { FromThread, StudentRoom, ToThread } from './threadMessages.ts'
 import { printError } from '#platform/server/output'
 
 /** How often the pool checks whether the room needs its departed students. */

@@ -24,7 +24,7 @@ import { openLevelStore } from '#platform/server/levelStore'
 import { systemClock } from '#platform/systemClock'
 import { sayGoodbye } from '#platform/network/sayGoodbye'
 import { loadFastVrf } from '../../node/fastVrf.ts'
-import { version } from '../../version.ts'
+import { version } from '../../packageFiles.ts'
 import type { StudentRoom, StudentUpdate } from './threadMessages.ts'
 
 /** How long a leaving student tries to reach the authority, which may be restarting. */

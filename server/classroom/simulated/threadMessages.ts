@@ -36,3 +36,15 @@ export type FromThread =
   | { kind: 'ask'; publicKey: Hex; message: ClassMessage }
   /** The student's node has stopped and its database is closed. With `isKeyLost`, it can never start again. */
   | { kind: 'stopped'; publicKey: Hex; failure: string | null; isKeyLost: boolean }
+
+export interface StudentThread {
+  post(message: ToThread): void
+  /** Terminates the thread, which closes its sockets and databases. */
+  end(): Promise<unknown>
+}
+
+export interface StudentThreadEvents {
+  onMessage(message: FromThread): void
+  /** Called if the thread has ended because of an error. */
+  onCrash(reason: string): void
+}

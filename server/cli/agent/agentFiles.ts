@@ -4,10 +4,10 @@ import type { Entrant } from '#shared/contest/contest'
 import { agentPartOf, failedEntrant, readEntrant } from '#shared/contest/contestEntrants'
 import type { AgentFile } from '#shared/contest/contestEntrants'
 import { decodeTextFile } from '#shared/text/fileText'
-import type { Entry } from '../submissions/entries.ts'
-import { CODE, isSupport, isZip, OTHER_FORMAT, tooLarge } from '../submissions/submittedFiles.ts'
-import type { SubmittedFile } from '../submissions/submittedFiles.ts'
-import type { Work } from '../submissions/work.ts'
+import type { Entry } from '../../submissions/entries.ts'
+import { CODE, isSupport, isZip, OTHER_FORMAT, tooLarge } from '../../submissions/submittedFiles.ts'
+import type { SubmittedFile } from '../../submissions/submittedFiles.ts'
+import type { Work } from '../../submissions/work.ts'
 
 /** The names of a project's files, as opposed to those of students. */
 const USUAL_NAME = /(?:^|\/)(?:agent|bot|config|index|main|script)\.[^/]+$/i

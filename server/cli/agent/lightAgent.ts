@@ -3,10 +3,10 @@ import type { FinalHead } from '#shared/views/light'
 import { finalHeads } from '#library/lightNodeHandle'
 import type { LightRuntime } from '#node/runtime/light/lightRuntime'
 import { printError, printLine } from '#platform/server/output'
-import { openLightPeer } from '../../node/lightPeer.ts'
-import type { LightPeerOptions } from '../../node/lightPeer.ts'
-import { printEvents, printLog } from '../nodeLog.ts'
-import type { LogLevel } from '../nodeLog.ts'
+import { openLightPeer } from '../../peer/lightPeer.ts'
+import type { LightPeerOptions } from '../../peer/lightPeer.ts'
+import { printEvents, printLog } from '../../node/nodeLog.ts'
+import type { LogLevel } from '../../serverOptions.ts'
 
 export async function runLightAgent(options: LightPeerOptions, log?: LogLevel): Promise<{ stop(): Promise<void> }> {
   const { node, stop } = await openLightPeer(options)

@@ -1,10 +1,10 @@
 /** Chooses the agents among one student's files, and gives the reason for every file that it leaves out. */
 import { failedEntrant, groupByAgent, isTypeScript, withoutAgentExtension } from '#shared/contest/contestEntrants'
 import type { Entrant } from '#shared/contest/contest'
-import { attemptToGrade, mayHoldCode } from '../submissions/attempts.ts'
-import type { OwnFile } from '../submissions/attempts.ts'
-import type { Student } from '../submissions/studentOfEntry.ts'
-import { CODE, isHelper, PROJECT_FOLDER } from '../submissions/submittedFiles.ts'
+import { attemptToGrade, mayHoldCode } from '../../submissions/attempts.ts'
+import type { OwnFile } from '../../submissions/attempts.ts'
+import type { Student } from '../../submissions/studentOfEntry.ts'
+import { CODE, isHelper, PROJECT_FOLDER } from '../../submissions/submittedFiles.ts'
 import { AGENTS, definesDecide, hasUsualName, isConfiguration, readAgent } from './agentFiles.ts'
 
 /** The scripts of one student that `quorumble try` reads in search of agents. */

@@ -4,7 +4,7 @@ import { contestProgress, DEFAULT_CONTEST, IDLE_ENTRANT, runContest } from '#sha
 import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { playContestRoom } from '#sim/workloads/contestRoom'
 import { openScripts } from '../../threads/scriptThread.ts'
-import { showStatus } from '../statusLine.ts'
+import { showStatus } from '../terminal/statusLine.ts'
 import { printContest } from './chaosOutput.ts'
 import { readHandIns } from './handIns.ts'
 import { presetField } from './shippedAgents.ts'

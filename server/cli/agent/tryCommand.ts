@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises'
 import { shellArgument } from '#shared/contest/contest'
 import { printLine } from '#platform/server/output'
-import { StartError } from '../startError.ts'
+import { StartError } from '../../startError.ts'
 import { readShipped } from './shippedAgents.ts'
 import type { TryOptions } from './tryOptions.ts'
 

@@ -11,8 +11,8 @@ import { expandHome } from '#platform/server/homePath'
 import { formatFlags, HELP_FLAG, readFlags } from '../options/flags.ts'
 import type { FlagTable, FlagValues } from '../options/flags.ts'
 import { repairWindowsQuoting } from '../options/windowsQuoting.ts'
-import { StartError } from '../startError.ts'
-import { LAYOUT_NAMES } from '../submissions/layouts.ts'
+import { StartError } from '../../startError.ts'
+import { LAYOUT_NAMES } from '../../submissions/layouts.ts'
 
 /** The simulator's generator uses 32 bits of a seed, so much larger seeds would repeat games. */
 export const MAX_FIRST_SEED = 1_000_000_000

@@ -3,7 +3,7 @@ import type { Entrant } from '#shared/contest/contest'
 import { describeProblem } from '#shared/contest/contestEntrants'
 import { MIN_SEEDS_FOR_MARGIN } from '#shared/contest/contestRanking'
 import { printError, printLine } from '#platform/server/output'
-import { showStatus } from '../statusLine.ts'
+import { showStatus } from '../terminal/statusLine.ts'
 import type { HandIns } from './handIns.ts'
 import type { OutputFormat, TryOptions } from './tryOptions.ts'
 

@@ -9,9 +9,9 @@ import { sumOfPoints } from '#shared/workbench/stages'
 import type { WorkbenchClient } from '#shared/workbench/workbenchClient'
 import { isNoSpace } from '#platform/server/diskSpace'
 import { OUTPUT_DISK_FULL, printError, printLine } from '#platform/server/output'
-import type { Search } from '../../library/protocolOptions.ts'
+import type { Search } from '../../grading/protocolOptions.ts'
 import { withWorkbench } from '../../threads/workbenchThread.ts'
-import { StartError } from '../startError.ts'
+import { StartError } from '../../startError.ts'
 import {
   describeScore,
   describeTotals,
@@ -23,17 +23,17 @@ import {
   listed,
   reportedScores,
   TO_REVIEW
-} from './checkOutput.ts'
-import { showStatus } from '../statusLine.ts'
-import { createFeedbackFolder, feedbackOn, writeFeedback } from './feedback.ts'
-import { copyOf, fillGradebook, verifyClass } from './gradebook/fillGradebook.ts'
-import { readGradebook } from './gradebook/gradebookFile.ts'
-import { byStudent, ClassGrader } from './grading.ts'
-import type { Row } from './grading.ts'
-import { recordSeed } from './gradingSeed.ts'
-import { findSubmissions } from './submissions/submissions.ts'
-import type { Submission } from './submissions/submissions.ts'
-import { TableFile } from './tableFile.ts'
+} from '../../grading/checkOutput.ts'
+import { showStatus } from '../terminal/statusLine.ts'
+import { createFeedbackFolder, feedbackOn, writeFeedback } from '../../grading/feedback.ts'
+import { copyOf, fillGradebook, verifyClass } from '../../grading/gradebook/fillGradebook.ts'
+import { readGradebook } from '../../grading/gradebook/gradebookFile.ts'
+import { byStudent, ClassGrader } from '../../grading/grading.ts'
+import type { Row } from '../../grading/grading.ts'
+import { recordSeed } from '../../grading/gradingSeed.ts'
+import { findSubmissions } from '../../grading/protocolFiles/submissions.ts'
+import type { Submission } from '../../grading/protocolFiles/submissions.ts'
+import { TableFile } from '../../grading/tableFile.ts'
 
 /** The most submissions that are checked at once. Each has a thread and an interpreter's memory. */
 const MAX_THREADS = 64

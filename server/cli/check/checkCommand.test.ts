@@ -12,12 +12,12 @@ import { packText } from '#shared/text/packedText'
 import { formatProtocolFile, parseProtocolFile } from '#shared/workbench/protocolFile'
 import type { CheckResult } from '#shared/workbench/workbench'
 import { checkProtocol } from '../../library/library.ts'
-import { planSearch } from '../../library/protocolOptions.ts'
-import type { ProtocolOptions } from '../../library/protocolOptions.ts'
+import { planSearch } from '../../grading/protocolOptions.ts'
+import type { ProtocolOptions } from '../../grading/protocolOptions.ts'
 import { runCheckCommand } from './checkCommand.ts'
-import { findSubmissions } from './submissions/submissions.ts'
-import { onDisk } from '../submissions/submittedFiles.ts'
-import { readProtocol } from './submissions/protocols.ts'
+import { findSubmissions } from '../../grading/protocolFiles/submissions.ts'
+import { onDisk } from '../../submissions/submittedFiles.ts'
+import { readProtocol } from '../../grading/protocolFiles/protocols.ts'
 
 const manual = await readFile(new URL('../../../docs/guides/workbench.md', import.meta.url), 'utf8')
 /** The manual's example. It survives restarts, and its forgetful version does not. */

@@ -5,10 +5,10 @@ import { expandHome } from '#platform/server/homePath'
 import { formatFlags, HELP_FLAG, readFlags } from '../options/flags.ts'
 import type { FlagTable } from '../options/flags.ts'
 import { warnOfIgnoredVariables } from '../options/ignoredVariables.ts'
-import { LOG_FLAG, readLogLevel } from '../nodeLog.ts'
-import type { LogLevel } from '../nodeLog.ts'
+import { LOG_FLAG, readLogLevel } from '../options/logOption.ts'
+import type { LogLevel } from '../../serverOptions.ts'
 import { readChoice, readPlot } from '../options/optionValues.ts'
-import { StartError } from '../startError.ts'
+import { StartError } from '../../startError.ts'
 
 const MINE_FLAGS = {
   plot: {

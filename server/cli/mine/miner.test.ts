@@ -7,10 +7,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { mine, missingPlotWarnings, formatStats, serverUrls, unusedPlotsWarning } from './miner.ts'
-import { openNode } from '../../node/openNode.ts'
+import { openNode } from '../../room/openNode.ts'
 import { readOptions } from '../options/options.ts'
 import { findSharedRoom } from '../../node/roomDiscovery.ts'
-import { startServer } from '../../server.ts'
+import { startServer } from '../../listener/server.ts'
 
 let folder = ''
 const cleanups: (() => Promise<unknown>)[] = []

@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { readMinerSettings } from './minerSettings.ts'
 import { retryWithBackoff } from './miner.ts'
-import { StartError } from '../startError.ts'
+import { StartError } from '../../startError.ts'
 
 const REQUIRED = {
   PlotDirectory: './plots',

@@ -4,7 +4,7 @@
  */
 import { cleanPastedHex } from '#core/encoding/pastedText'
 import { parseSettingsJson } from '../options/settingsJson.ts'
-import { StartError } from '../startError.ts'
+import { StartError } from '../../startError.ts'
 
 export interface MinerSettings {
   /** The folder that holds the plots. */

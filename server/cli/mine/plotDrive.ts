@@ -5,8 +5,8 @@
 import { statSync } from 'node:fs'
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { isPlotFolderName } from '../../threads/plotTotal.ts'
-import { StartError } from '../startError.ts'
+import { isPlotFolderName } from '../../node/plotTotal.ts'
+import { StartError } from '../../startError.ts'
 import { listFiles, readPlotList } from './plotList.ts'
 import type { MinerPaths, PlotList } from './plotList.ts'
 

@@ -1,6 +1,6 @@
 /** Gives each command the variables that npm sets when it takes a flag for itself. */
 import { afterEach, expect, it, vi } from 'vitest'
-import { readTestnetArguments } from '../../testnet/command.ts'
+import { readTestnetArguments } from '../testnet/testnetCommand.ts'
 import { readAgentOptions } from '../agent/agentCommand.ts'
 import { runCheckCommand } from '../check/checkCommand.ts'
 import { readMineOptions } from '../mine/mineCommand.ts'

@@ -6,7 +6,7 @@ import { expandHome } from '#platform/server/homePath'
 import { printError } from '#platform/server/output'
 import { argumentErrorMessage } from '#platform/server/argumentErrors'
 import { findConsumedFlag } from '#platform/server/consumedFlags'
-import { StartError } from '../startError.ts'
+import { StartError } from '../../startError.ts'
 import { readPathVariable, readVariable } from './variables.ts'
 import type { Environment } from './variables.ts'
 

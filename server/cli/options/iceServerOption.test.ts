@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { MAX_ICE_SERVERS } from '#shared/iceServers'
 import { readOptions } from './options.ts'
-import { StartError } from '../startError.ts'
+import { StartError } from '../../startError.ts'
 
 const read = (urls: string[], env = {}) =>
   readOptions(

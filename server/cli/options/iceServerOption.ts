@@ -5,9 +5,9 @@
 import { isIP } from 'node:net'
 import { domainToASCII } from 'node:url'
 import { MAX_ICE_SERVERS } from '#shared/iceServers'
-import type { IceServerSetting } from '../../http/iceServers.ts'
+import type { IceServerSetting } from '../../serverOptions.ts'
 import type { Environment } from './flags.ts'
-import { StartError } from '../startError.ts'
+import { StartError } from '../../startError.ts'
 import { readSecretFile } from './secretFile.ts'
 import { readPathVariable, warnOfQuotedSecret } from './variables.ts'
 

@@ -6,27 +6,9 @@ import { RECOVERY_MODES } from '#core/consensus/recoveryMode'
 import type { RecoveryMode } from '#core/consensus/recoveryMode'
 import { DEFAULT_COMMITTEE_SIZE, MAX_AGENT_SPACE_BYTES, MAX_VALIDATORS, PLOT_BYTES } from '#core/limits'
 import { cleanPastedHex } from '#core/encoding/pastedText'
-import { StartError } from '../startError.ts'
-
-export interface FamilyOption {
-  name: string
-  mode: string | null
-  parameters: Record<string, number>
-}
-
-export interface Guest {
-  publicKey: string
-  name: string
-}
-
-export type Transfer =
-  | { kind: 'export'; file: string; withKey: boolean; omitsHistory?: true }
-  | { kind: 'import'; file: string }
-
-export const MEMBERSHIP_NAMES = ['open', 'invited', 'stake', 'space'] as const
-export type Membership = (typeof MEMBERSHIP_NAMES)[number]
-const ROLES = ['archive', 'full'] as const
-export type Role = (typeof ROLES)[number]
+import { StartError } from '../../startError.ts'
+import { MEMBERSHIP_NAMES, ROLES } from '../../serverOptions.ts'
+import type { FamilyOption, Guest, Membership, Role, Transfer } from '../../serverOptions.ts'
 
 /** The highest TCP port number. */
 const MAX_PORT = 65_535

@@ -7,7 +7,7 @@ import { MAX_LEAK_HEIGHTS } from '#core/limits'
 import { LEAK_HEIGHTS } from './optionValues.ts'
 import { readOptions } from './options.ts'
 import { HELP } from './serverFlags.ts'
-import { StartError } from '../startError.ts'
+import { StartError } from '../../startError.ts'
 
 describe('readOptions', () => {
   it('has working defaults for all options', () => {

@@ -2,7 +2,7 @@
 import { printError } from '#platform/server/output'
 import type { Environment } from './flags.ts'
 import { readSecretFile } from './secretFile.ts'
-import { StartError } from '../startError.ts'
+import { StartError } from '../../startError.ts'
 import { readPathVariable, unquote, warnOfQuotedSecret } from './variables.ts'
 
 interface Passphrases {

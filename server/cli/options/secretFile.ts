@@ -2,7 +2,7 @@
 import { readFileSync, statSync } from 'node:fs'
 import { plainTextOf } from '#shared/text/fileText'
 import { expandHome } from '#platform/server/homePath'
-import { StartError } from '../startError.ts'
+import { StartError } from '../../startError.ts'
 
 /** Maximum size of a secret's file. Only the first line is used, but notes may follow it. */
 const MAX_SECRET_FILE_BYTES = 65_536

@@ -1,7 +1,7 @@
 /** The server's flags and environment variables, and the help that is derived from them. */
 import { formatFlags, HELP_FLAG } from './flags.ts'
 import type { FlagTable } from './flags.ts'
-import { LOG_FLAG } from '../nodeLog.ts'
+import { LOG_FLAG } from './logOption.ts'
 import { COMMITTEE_SEATS, LEAK_HEIGHTS } from './optionValues.ts'
 
 /** The default data folder when the server runs from a source checkout. */

@@ -2,7 +2,7 @@
  * Parses a flat JSON object as people write it by hand: with comments, a trailing comma, and
  * Windows paths whose backslashes are not doubled. Errors name the line.
  */
-import { StartError } from '../startError.ts'
+import { StartError } from '../../startError.ts'
 
 const COMMENT = /(?:\/\/|#).*|\/\*[^]*?\*\//
 /** The second form ends in a backslash, as in "D:\plots\". */

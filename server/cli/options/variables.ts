@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { printError } from '#platform/server/output'
-import { StartError } from '../startError.ts'
+import { StartError } from '../../startError.ts'
 
 export type Environment = Readonly<Record<string, string | undefined>>
 

@@ -2,7 +2,7 @@
 import { EventEmitter } from 'node:events'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { handleShutdown, STOP_TIMEOUT_MS } from './shutdown.ts'
-import { StartError } from '../startError.ts'
+import { StartError } from '../../startError.ts'
 import { askToStop } from './stopSignals.ts'
 
 beforeEach(() => {

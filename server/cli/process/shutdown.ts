@@ -2,7 +2,7 @@
 import type { EventEmitter } from 'node:events'
 import { queueOutput } from '#platform/server/redirectedOutput'
 import { hasParentExited, onParentExit, PARENT_EXIT_MESSAGE } from './parentExit.ts'
-import { StartError } from '../startError.ts'
+import { StartError } from '../../startError.ts'
 import { exitCodeFor, STOP_SIGNALS, surviveClosedTerminal } from './stopSignals.ts'
 
 /**

@@ -1,0 +1,168 @@
+/**
+ * Opens the server's identity, network and node. On the first start, unless it joins another
+ * server, it creates a room with itself as the first validator.
+ */
+import { getRandomValues } from 'node:crypto'
+import { withoutPassword } from '#shared/proxyPassword'
+import type { TransactionIntent } from '#shared/api'
+import { toHex } from '#core/encoding/bytes'
+import { encode } from '#core/encoding/codec'
+import { createSigner, publicKeyOf } from '#core/crypto/ed25519'
+import { decodeGenesis } from '#core/chain/genesis'
+import { Genesis } from '#core/schema'
+import { networkIdOf } from '#core/crypto/signing'
+import { isAuthority } from '#core/transactions/rule'
+import { watermarkFileName } from '#node/storage/watermarkFileName'
+import { loadChain } from '#node/storage/storedChain'
+import { createSplitSwitch } from '#classHost/runtime/splitSwitch'
+import { createSuspendSwitch } from '#node/runtime/driver/suspendNode'
+import type { Identity, Network, NodeStore } from '#node/ports'
+import { NodeRuntime } from '#node/runtime/nodeRuntime'
+import type { RuntimeOptions } from '#node/runtime/nodeRuntime'
+import { createNodeVerifier } from '#node/runtime/driver/signatureVerifier'
+import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
+import { systemClock } from '#platform/systemClock'
+import { createRelayNetwork } from '#platform/server/relayNode'
+import { createServerComputeThread } from '../threads/computeThread.ts'
+import { loadFastVrf } from '../node/fastVrf.ts'
+import { firstGenesis, isAnchoredBy } from './firstGenesis.ts'
+import { reopenClosedHeights } from './forcedRestart.ts'
+import { scheduleGovernance } from './governance.ts'
+import { openServerPlots } from '../threads/plotThread.ts'
+import { ensurePlots } from '../node/plotTotal.ts'
+import { identityFactory, openServerKey } from '../data/serverKey.ts'
+import { issueIceServers } from '../address/iceServers.ts'
+import { deleteStoredBots } from '../classroom/simulated/storedBots.ts'
+import { simulatedDirectory } from '../data/dataDirectory.ts'
+import { StartError } from '../startError.ts'
+import { checkRecovery, missingAnchorNotice, recoveryWarnings } from './recoveryOptions.ts'
+import { publicMultiaddrs } from '../address/publicMultiaddrs.ts'
+import { readOriginMark } from '../data/restore/originMark.ts'
+import { RestoreGuard } from '../data/restore/restoreGuard.ts'
+import { UNATTENDED_SERVER } from './unattended.ts'
+import { refuseUnfinishedImport } from '../data/unfinishedImport.ts'
+import { findRoom } from '../node/roomDiscovery.ts'
+import type { ServerOptions } from '../serverOptions.ts'
+import type { OpenedNode } from './openedNode.ts'
+import { ignoredOptionsWarning } from './ignoredOptions.ts'
+import { printLog } from '../node/nodeLog.ts'
+import { warnOfClockStep } from '../notices/clockReporter.ts'
+import { version } from '../packageFiles.ts'
+import { recordToFile } from './recordingFile.ts'
+import { printError, printLine } from '#platform/server/output'
+
+/** Length of the random salt that makes each genesis unique. */
+const SALT_BYTES = 32
+
+/**
+ * @param wrapNetwork optionally wraps the node's network, for example to inject faults
+ * @throws StartError if the stored room is unreadable or differs from the one to join, or if the
+ *   recording file cannot be created
+ */
+export async function openNode(
+  store: NodeStore,
+  options: ServerOptions,
+  wrapNetwork: (network: Network) => Network = network => network
+): Promise<OpenedNode> {
+  refuseUnfinishedImport(options.dataDirectory)
+  const onInput = options.record === null ? undefined : recordToFile(options.record)
+  await openServerKey(store, options)
+  const identity = await store.identity(identityFactory(options))
+  // A damaged database is moved aside with its mark.
+  const originMark = await readOriginMark(options.dataDirectory)
+  const chain = await loadChain(store, text => printError(text))
+  const room = options.join === null ? null : await findRoom(options.join)
+  const genesisBytes = chain.stored?.genesis ?? room?.genesis ?? (await createAndStoreGenesis(store, identity, options))
+  const genesis = decodeGenesis(genesisBytes)
+  if (!genesis.ok && genesis.code === 'newer-rules')
+    throw new StartError(
+      `${options.dataDirectory} cannot be opened: ${genesis.detail}. Upgrade to a newer version, or choose another folder with --data.`
+    )
+  if (!genesis.ok)
+    throw new StartError(
+      `The room stored in ${options.dataDirectory} cannot be read. Start with --new-network to set it aside and create a new one.`
+    )
+  const networkId = toHex(networkIdOf(genesis.value))
+  if (room !== null && room.networkId !== networkId)
+    throw new StartError(
+      `${options.dataDirectory} holds a different room from the one at ${withoutPassword(options.join ?? '')}. Add --new-network to set it aside, or choose another folder with --data.`
+    )
+  checkRecovery(genesis.value, options)
+  await warnOfClockStep(chain.stored, Date.now(), process.stderr.isTTY)
+  if (options.forcesRestart) await deleteStoredBots(simulatedDirectory(options.dataDirectory, networkId))
+  const guard = isAuthority(genesis.value, publicKeyOf(identity.secretKey))
+    ? await RestoreGuard.open(options, watermarkFileName(genesisBytes, identity), originMark)
+    : null
+  if (options.forcesRestart) await reopenClosedHeights(store)
+  const { network, accept } = await createRelayNetwork({
+    secretKey: identity.secretKey,
+    networkId,
+    listenPort: 0,
+    announce: publicMultiaddrs(options),
+    iceServers: () => issueIceServers(options.iceServers ?? [], Date.now()),
+    relays: room?.relays
+  })
+  const fast = createNodeFastVerifier()
+  const runtime: RuntimeOptions = {
+    store,
+    network: wrapNetwork(network),
+    identity,
+    genesis: genesisBytes,
+    role: options.role,
+    isRelay: true,
+    isRestored: guard?.isRestored === true,
+    ...UNATTENDED_SERVER,
+    anchorAfterMs: options.anchorAfterMs,
+    recovery: options.recovery,
+    renewsRules: true,
+    clock: systemClock,
+    ...createNodeVerifier({ verify: async check => fast.verify(check) }, createServerComputeThread()),
+    fastSign: nodeFastSign,
+    fastVrf: await loadFastVrf(),
+    openPlots: onlyIfExisting =>
+      openServerPlots(options.dataDirectory, publicKeyOf(identity.secretKey), onlyIfExisting),
+    version,
+    ...(onInput && { onInput })
+  }
+  const node = await NodeRuntime.open(runtime, chain)
+  guard?.follow()
+  printLog(node.log, options.log)
+  const ignoredWarning =
+    chain.stored === null && room === null ? null : ignoredOptionsWarning(node.status().room, options)
+  if (ignoredWarning !== null) printError(ignoredWarning)
+  for (const warning of recoveryWarnings(node.status().room, options)) printError(warning)
+  const anchorNotice = missingAnchorNotice(node.status().room, options)
+  if (anchorNotice !== null) printLine(anchorNotice)
+  scheduleGovernance(node, options)
+  if (options.plotBytes !== null) void ensurePlots(node, options.plotBytes, options.dataDirectory)
+  const controls = {
+    signer: createSigner(identity.secretKey, nodeFastSign),
+    setSuspended: createSuspendSwitch({ network, runtime: node }, systemClock),
+    setSplit: createSplitSwitch({ network, runtime: node }),
+    anchorsNextRoom: isAnchoredBy(options) && options.authority === null,
+    submit: (intent: TransactionIntent) => node.submit(intent),
+    forceRestart: () => node.forceRestart()
+  }
+  return {
+    node,
+    acceptWebSocket: accept,
+    controls,
+    isRestored: runtime.isRestored,
+    abandoned: guard?.abandoned,
+    afterStop: async () => guard?.close()
+  }
+}
+
+async function createAndStoreGenesis(
+  store: NodeStore,
+  identity: Identity,
+  options: ServerOptions
+): Promise<Uint8Array> {
+  const founder = { publicKey: publicKeyOf(identity.secretKey), name: identity.name }
+  const bytes = encode(
+    Genesis,
+    firstGenesis(founder, options, { time: Date.now(), salt: getRandomValues(new Uint8Array(SALT_BYTES)) })
+  )
+  await store.init(bytes)
+  return bytes
+}
