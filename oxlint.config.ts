@@ -15,6 +15,7 @@ const PURE = [
   'src/agent/**/*.ts',
   'src/node/**/*.ts',
   'src/classHost/**/*.ts',
+  'src/shared/classroom/{hall,halves,readiness}.ts',
   'src/sim/**/*.ts',
   'src/workbench/**/*.ts'
 ]
