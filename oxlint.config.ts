@@ -129,6 +129,7 @@ const SVELTE = {
   message: 'Do not import Svelte internals or stores. Use runes instead.'
 }
 const INSPECT = { name: '$inspect', message: '$inspect is for debugging. Remove it before you commit.' }
+const ASK_THE_HOST = 'A room knows nothing of the process or the port. Add what it needs to RoomHost.'
 
 export default defineConfig({
   plugins: ['typescript', 'import'],
@@ -231,6 +232,25 @@ export default defineConfig({
     {
       files: [...COMMAND_LINE, '**/*.test.ts', 'src/platform/contract/**/*.ts'],
       rules: { 'eslint/no-console': 'off' }
+    },
+    {
+      // Several rooms can share a process and a port, so a room gets what it needs of them from its host.
+      files: ['server/{data,node,notices,http,classroom,apps,api,threads,room}/**'],
+      excludeFiles: ['**/*.test.ts'],
+      rules: {
+        'eslint/no-console': 'error',
+        'eslint/no-restricted-globals': ['error', { name: 'process', message: ASK_THE_HOST }],
+        'eslint/no-restricted-imports': [
+          'error',
+          {
+            paths: [
+              { name: 'node:process', message: ASK_THE_HOST },
+              { name: 'node:os', importNames: ['hostname', 'networkInterfaces'], message: ASK_THE_HOST },
+              ...['node:http', 'node:net'].map(name => ({ name, importNames: ['createServer'], message: ASK_THE_HOST }))
+            ]
+          }
+        ]
+      }
     },
     {
       // Tests use deprecated features of browsers and tools on purpose, as users' programs do.

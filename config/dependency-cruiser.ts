@@ -166,20 +166,20 @@ const SERVER_FOLDERS = [
   '.',
   'library/environment',
   'library/warnings',
-  // The parts of a room.
+  // A room's parts, and the function that builds it.
   'data',
   'data/restore',
   'node',
   'notices',
-  'address',
   'http',
   'classroom/simulated',
   'classroom',
   'apps',
   'api',
   'threads',
-  // One room, and the port in front of it.
   'room',
+  // The machine's addresses, and the port in front of a room.
+  'address',
   'listener',
   // The rest of what the library and the commands do.
   'backup',
@@ -509,6 +509,14 @@ export default {
       { path: STORED_MESSAGES },
       { to: ['^src/app/', '^src/shared/', '^src/platform/browser/channelStore[.]ts$'], types: ['^src/library/'] }
     ),
+    {
+      name: 'room-knows-no-process',
+      severity: 'error',
+      comment:
+        'Several rooms can share a process, so a room must not reach its output or its limits. Add what it needs to RoomHost.',
+      from: { path: '^server/room/', pathNot: TESTS },
+      to: { path: '^src/platform/server/(output|redirectedOutput|socketBudget)[.]ts$', reachable: true }
+    },
     {
       name: 'secret-keys-use-library-curve',
       severity: 'error',

@@ -30,6 +30,7 @@ import { EVENTUALLY, printedErrors, startCommand, testDisk } from './testing/ful
 import { scratchFolder } from './testing/released.ts'
 import { hasSmallDisks } from '#scripts/test/fixtures/smallDisk'
 import { testnet } from './testing/testnet.ts'
+import { consoleReporter } from '#platform/server/output'
 
 const PAGE_BYTES = 4096
 const SLOW = { tags: 'slow', timeout: scaledTimeout(240_000) }
@@ -71,7 +72,7 @@ describe.skipIf(!hasSmallDisks())('on a disk that fills and is freed', () => {
   it('class.json keeps the last class, and names the cause once', async () => {
     const errors = printedErrors()
     const disk = await testDisk(1)
-    const file = new ClassFile(disk.path)
+    const file = new ClassFile(disk.path, consoleReporter)
     const save = taughtAt => file.write({ taughtAt }, NO_PAST)
     const saved = () => [namesIn(disk.path), JSON.parse(textOf(disk.path, 'class.json')).taughtAt]
     await save(1)
@@ -89,9 +90,9 @@ describe.skipIf(!hasSmallDisks())('on a disk that fills and is freed', () => {
     const errors = printedErrors()
     const disk = await testDisk(1)
     const appOf = (name: string) => newApp({ fileName: `${name}.html`, html: `<title>${name}</title>` }, null)
-    await new HostedApps(disk.path).add(appOf('Vote'))
+    await new HostedApps(disk.path, consoleReporter).add(appOf('Vote'))
     disk.fill()
-    const hosted = new HostedApps(disk.path)
+    const hosted = new HostedApps(disk.path, consoleReporter)
     hosted.load()
     expect(await hosted.add(appOf('Vote'))).toBeNull()
     for (const name of ['Quiz', 'Poll']) expect((await hosted.add(appOf(name)))?.message).toMatch(DISK_FULL)
@@ -141,7 +142,7 @@ describe.skipIf(!hasSmallDisks())('on a disk that fills and is freed', () => {
     const errors = printedErrors()
     const disk = await testDisk(1)
     const file = join(disk.path, 'recording')
-    const record = recordToFile(file, maxWaitingBytes)
+    const { record } = recordToFile(file, consoleReporter, maxWaitingBytes)
     const times = Array.from({ length: 1000 }, (_, i) => i)
     disk.fill(PAGE_BYTES)
     for (const time of times.slice(0, -1)) record({ type: 'tick' }, time, [])

@@ -7,7 +7,7 @@ import { readOptions } from './cli/options/options.ts'
 import { reopenRoom } from './data/dataDirectory.ts'
 import { openNode } from './room/openNode.ts'
 import { startServer } from './listener/server.ts'
-import type { OpenNode } from './room/openedNode.ts'
+import type { OpenNode } from './room/roomHost.ts'
 import { scratchFolder } from './testing/released.ts'
 
 const QUESTION = { kind: 'ask', about: null, text: 'Who proposes next?', options: ['Ada', 'Ben'] }
@@ -79,8 +79,8 @@ it('continues the room and its class if the lock lasts, and lets the teacher try
 })
 
 it('brings the archived room back if the new one cannot be opened', async () => {
-  const { teach, firstRoom } = await startClass((store, options) =>
-    options.newNetwork ? Promise.reject(new Error('The disk is full.')) : openNode(store, options)
+  const { teach, firstRoom } = await startClass((store, options, host) =>
+    options.newNetwork ? Promise.reject(new Error('The disk is full.')) : openNode(store, options, host)
   )
   expect((await teach({ kind: 'next' })).body.message).toMatch(/this one continues\. The disk is full/)
   expect((await teach()).body.board).toMatchObject({ networkId: firstRoom, question: { text: QUESTION.text } })

@@ -25,6 +25,7 @@ import {
   RELEASE_E5E29C06,
   scratchFolder
 } from './testing/released.ts'
+import { consoleReporter } from '#platform/server/output'
 
 const linesOf = name => RELEASE_9675733.text(name).trimEnd().split('\n')
 const parseLines = text =>
@@ -47,7 +48,7 @@ describe('a server recording from release 9e61ab7', () => {
 
   async function folderWithKey(name) {
     const folder = scratchFolder()
-    const store = await openStore(readOptions(['--data', folder], {}))
+    const store = await openStore(readOptions(['--data', folder], {}), consoleReporter)
     await store.identity(() => ({ secretKey: new Uint8Array(Buffer.from(keys[name], 'hex')), name: 'Lighthouse' }))
     await store.close()
     return folder

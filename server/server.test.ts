@@ -7,9 +7,10 @@ import { exportOrImport } from './backup/exportImport.ts'
 import { replayRecording } from './cli/replay.ts'
 import { startServer } from './listener/server.ts'
 import { openStore } from './data/openStore.ts'
-import type { OpenNode } from './room/openedNode.ts'
+import type { OpenNode } from './room/roomHost.ts'
 import { isSameSecret } from './classroom/teacherSecret.ts'
 import { FakeNode } from './testing/fakeNode.ts'
+import { consoleReporter } from '#platform/server/output'
 
 let root = ''
 beforeEach(async () => {
@@ -163,7 +164,7 @@ describe('startServer', () => {
     })
 
     it('while a testnet’s validator holds only the lock of the store', async () => {
-      const store = await openStore(options())
+      const store = await openStore(options(), consoleReporter)
       onTestFinished(() => store.close())
       await expect(intrude()).rejects.toThrow(/in use by another process/)
       expect(await entries()).toEqual(['lock', 'node', ASIDE])

@@ -45,7 +45,7 @@ export interface RoomOptions {
   /** The folder name of an archived room that should replace the current one. */
   reopen: string | null
   /** Whether a visitor in a small room may start the server's bots. */
-  practiceNodes: boolean
+  hasBots: boolean
   /**
    * The block interval of a new room, or null for the protocol's default. An existing room keeps
    * its interval unless `family` is also set.

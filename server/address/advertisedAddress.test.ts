@@ -15,6 +15,7 @@ import { printedErrors } from '../testing/fullDisk.ts'
 import { AdvertisedAddress } from './advertisedAddress.ts'
 import type { AddressOptions } from './advertisedAddress.ts'
 import type { Adapters } from './systemNetwork.ts'
+import { consoleReporter } from '#platform/server/output'
 
 const docker0 = adapter('172.17.0.1')
 const AT_SCHOOL = { docker0, wlan0: adapter('192.168.50.7') }
@@ -133,11 +134,12 @@ describe('/api/class', () => {
     const service = new ClassService({
       node: () => node,
       controls: () => null,
-      secret: () => SECRET,
+      secret: SECRET,
       address,
       now: () => 1_000_000,
       file: new MemoryClassFile(),
-      next: async () => undefined
+      next: async () => undefined,
+      report: consoleReporter
     })
     const front = new FrontServer({
       files: new Map(),

@@ -12,6 +12,7 @@ import { FrontServer } from '../listener/frontServer.ts'
 import { createHttpApi } from './httpApi.ts'
 import { createMetrics } from './metrics.ts'
 import { RelayGate } from '../http/relayGate.ts'
+import { consoleReporter } from '#platform/server/output'
 
 const ROOM = 'a'.repeat(16)
 let node: FakeNode
@@ -33,11 +34,9 @@ beforeEach(async () => {
   isStarting = false
   const handler = createHttpApi({
     node: () => (isStarting ? null : node),
-    metrics: createMetrics(
-      () => node,
-      () => 0
-    ),
-    now: () => 0
+    metrics: createMetrics(() => node, new RelayGate(() => null)),
+    now: () => 0,
+    report: consoleReporter
   })
   front = new FrontServer({ files: new Map(), gate: new RelayGate(() => null), handler })
   port = await front.listen('127.0.0.1', 0)

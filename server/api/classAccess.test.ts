@@ -8,7 +8,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vites
 import { readOptions } from '../cli/options/options.ts'
 import { startServer } from '../listener/server.ts'
 import type { RunningServer } from '../listener/server.ts'
-import type { OpenNode } from '../room/openedNode.ts'
+import type { OpenNode } from '../room/roomHost.ts'
 import { FakeNode } from '../testing/fakeNode.ts'
 
 let folder = ''

@@ -5,6 +5,7 @@
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
 import { isIP } from 'node:net'
 import type { ApiError } from '../http/apiTypes.ts'
+import type { Reporter } from '../reporter.ts'
 
 /** Also accepts underscores, which Windows allows in the name of a computer. */
 const HOST_HEADER = /^(?:\[([\da-f:.]{2,45})\]|([\w.-]{1,254}))(?::\d+)?$/i
@@ -27,6 +28,7 @@ export interface ClassAccessInit {
   /** The host names that the operator has declared as this server's. */
   hosts: readonly string[]
   isFromTeacher: (request: IncomingMessage) => Promise<boolean>
+  report: Reporter
 }
 
 export class ClassAccess {
@@ -60,7 +62,7 @@ export class ClassAccess {
       `open the teacher’s address under it, or start the server with --allow-host ${host}.`
     if (!this.#loggedHosts.has(host) && this.#loggedHosts.size < MAX_LOGGED_HOSTS) {
       this.#loggedHosts.add(host)
-      console.error(message)
+      this.init.report.warn(message)
     }
     return { code: 'unknown-host', message }
   }

@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import type { IncomingMessage } from 'node:http'
 import { json } from 'node:stream/consumers'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { Registry } from '@prometheus-io/client'
 import { request } from 'node:http'
 import { scaledTimeout } from '#scripts/test/timeouts'
 import { FakeNode, fakeBlock, fakeCheck, fakeMining, fakeSlices, fakeStatus } from '../testing/fakeNode.ts'
@@ -12,6 +13,8 @@ import { createMetrics } from './metrics.ts'
 import type { ServerNode } from '../node/serverNode.ts'
 import { RelayGate } from '../http/relayGate.ts'
 import { version } from '../packageFiles.ts'
+import { consoleReporter } from '#platform/server/output'
+import { processMetrics } from '../listener/processMetrics.ts'
 
 let node: ServerNode | null
 let fake: FakeNode
@@ -21,11 +24,14 @@ let front: FrontServer
 
 beforeAll(async () => {
   const current = (): ServerNode | null => node
-  const metrics = createMetrics(current, () => 3)
+  const metrics = Registry.merge([
+    processMetrics(),
+    createMetrics(current, { size: 3, traffic: () => ({ sent: 0, received: 0 }) })
+  ])
   front = new FrontServer({
     files: new Map(),
     gate: new RelayGate(() => null),
-    handler: createHttpApi({ node: current, metrics, now: () => now })
+    handler: createHttpApi({ node: current, metrics, now: () => now, report: consoleReporter })
   })
   base = `http://127.0.0.1:${await front.listen('127.0.0.1', 0)}`
 })

@@ -17,6 +17,7 @@ import type { Endpoint } from '../http/endpoints.ts'
 import { askToReconnect, wantsEvents } from '../http/eventStreams.ts'
 import { createNodeRoutes } from './nodeRoutes.ts'
 import { logServerError, sendError, sendJson, sendParts } from '../http/responses.ts'
+import type { Reporter } from '../reporter.ts'
 
 /**
  * `/healthz` returns 503 if the node's periodic timer (tick) has not fired for this long. The timer
@@ -36,6 +37,7 @@ export interface HttpApiInit {
   metrics: Registry
   /** Returns the current Unix time in milliseconds. */
   now: () => number
+  report: Reporter
   /** If omitted, the class endpoints are not served. */
   classroom?: ClassService
   /** Decides which requests reach the class. If omitted, all do. */
@@ -46,7 +48,7 @@ export interface HttpApiInit {
   /** Returns the STUN and TURN servers, with current credentials. If omitted, there are none. */
   iceServers?: () => IceServer[]
   /** If omitted or null, the server runs no bots. */
-  practice?: () => ServerBots | null
+  bots?: () => ServerBots | null
 }
 
 const API_PATHS = [...new Set(ENDPOINTS.map(({ path }) => path))].filter(path => path.startsWith('/api/'))
@@ -56,7 +58,7 @@ const RETRY_SOON = { 'retry-after': '1' }
 
 /** Creates the handler for /api/…, /metrics and /healthz. */
 export function createHttpApi(init: HttpApiInit): Handler {
-  const routes = createNodeRoutes(init.iceServers ?? (() => []), init.practice ?? (() => null), init.apps)
+  const routes = createNodeRoutes(init.iceServers ?? (() => []), init.bots ?? (() => null), init.apps)
 
   async function answer(
     request: IncomingMessage,
@@ -92,7 +94,7 @@ export function createHttpApi(init: HttpApiInit): Handler {
     if (reply.ok) return sendJson(request, response, endpoint.status ?? 200, reply.value, CORS_HEADERS)
     if (isEventSource && COMMON_ERRORS[503]!.includes(reply.code)) return askToReconnect(response, CORS_HEADERS)
     const status = reply.status ?? errorStatus(endpoint, reply.code)
-    if (status === 500) logServerError(request, `${reply.code}: ${reply.message}`)
+    if (status === 500) logServerError(request, `${reply.code}: ${reply.message}`, init.report)
     const retry = status === 429 && RETRY_SOON
     sendError(request, response, status, reply, { ...CORS_HEADERS, ...retry, ...reply.headers })
   }

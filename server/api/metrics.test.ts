@@ -1,11 +1,14 @@
 import { spawnSync } from 'node:child_process'
 import { setImmediate } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
+import { Registry } from '@prometheus-io/client'
 import { findPromtool } from '#scripts/test/promtool'
 import { scaledTimeout } from '#scripts/test/timeouts'
 import { FakeNode } from '../testing/fakeNode.ts'
 import { createMetrics } from './metrics.ts'
 import type { ServerNode } from '../node/serverNode.ts'
+import { RelayGate } from '../http/relayGate.ts'
+import { processMetrics } from '../listener/processMetrics.ts'
 
 it('reads each part of the node’s state only once per metrics scrape, and reads it afresh for the next scrape', async () => {
   const calls = { status: 0, slices: 0, mining: 0 }
@@ -40,10 +43,7 @@ it('reads each part of the node’s state only once per metrics scrape, and read
       winning_slots: []
     })
   }
-  const metrics = createMetrics(
-    () => node as unknown as ServerNode,
-    () => 0
-  )
+  const metrics = createMetrics(() => node as unknown as ServerNode, new RelayGate(() => null))
   expect(await metrics.metrics()).toContain('quorumble_height 1\n')
   expect(calls).toEqual({ status: 1, slices: 1, mining: 1 })
   expect(await metrics.metrics()).toContain('event="plotChallenges"} 7')
@@ -54,11 +54,7 @@ it('reads each part of the node’s state only once per metrics scrape, and read
 
 it('reports the followers of each feed and the traffic of the relay', async () => {
   const node = Object.assign(new FakeNode(), { followers: () => ({ blocks: 268, headers: 900 }) })
-  const registry = createMetrics(
-    () => node,
-    () => 0,
-    () => ({ sent: 5000, received: 70 })
-  )
+  const registry = createMetrics(() => node, { size: 0, traffic: () => ({ sent: 5000, received: 70 }) })
   await registry.metrics()
   expect((await registry.metrics()).split('\n')).toEqual(
     expect.arrayContaining([
@@ -74,10 +70,7 @@ describe('the Prometheus conventions', () => {
   /** Scrapes twice, so that a value that accumulates over scrapes shows. */
   async function scrape(counters: Record<string, number> = { votesCast: 9 }) {
     const node = Object.assign(new FakeNode(), { counters })
-    const registry = createMetrics(
-      () => node,
-      () => 0
-    )
+    const registry = Registry.merge([processMetrics(), createMetrics(() => node, new RelayGate(() => null))])
     await registry.metrics()
     const text = await registry.metrics()
     const families = [...text.matchAll(/^# HELP (\w+) (.*)\n# TYPE \1 (\w+)$/gm)].map(([, name, help, type]) => ({

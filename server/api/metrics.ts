@@ -2,10 +2,10 @@
  * Exposes the node's metrics in the Prometheus text format. Values are read from the node on each
  * scrape.
  */
-import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from '@prometheus-io/client'
+import { Counter, Gauge, Histogram, Registry } from '@prometheus-io/client'
 import type { ServerNode } from '../node/serverNode.ts'
 import { treasuryOutlook } from '../notices/treasuryOutlook.ts'
-import type { RelayTraffic } from '../http/relayGate.ts'
+import type { RelayGate } from '../http/relayGate.ts'
 
 /**
  * The maximum number of distinct values per metric label. Normally there are only a few, so this
@@ -64,20 +64,9 @@ function cachePerScrape(node: () => ServerNode | null): () => MetricsSource | nu
   }
 }
 
-/**
- * The process's own metrics exist once. Their monitors cannot be stopped, and keep the registry that
- * they were created for in memory, with any node that it reads.
- */
-let processMetrics: Registry | undefined
-
-/** @param relaySockets returns the number of WebSockets that are open through the relay gate */
-export function createMetrics(
-  running: () => ServerNode | null,
-  relaySockets: () => number,
-  relayTraffic: () => RelayTraffic = () => ({ sent: 0, received: 0 })
-): Registry {
+export function createMetrics(running: () => ServerNode | null, relay: Pick<RelayGate, 'size' | 'traffic'>): Registry {
   const node = cachePerScrape(running)
-  const registry = Registry.merge([(processMetrics ??= createProcessMetrics())])
+  const registry = new Registry()
   const register = (kind: typeof Gauge | typeof Counter, { name, help, label, read }: Definition): void => {
     new kind({
       name: `quorumble_${name}`,
@@ -249,7 +238,7 @@ export function createMetrics(
     help: 'Open WebSocket connections to the relay.',
     registers: [registry],
     collect() {
-      this.set(relaySockets())
+      this.set(relay.size)
     }
   })
   for (const direction of ['sent', 'received'] as const)
@@ -259,18 +248,9 @@ export function createMetrics(
       registers: [registry],
       collect() {
         this.reset()
-        this.inc(relayTraffic()[direction])
+        this.inc(relay.traffic()[direction])
       }
     })
-  return registry
-}
-
-/** Creates the client's default metrics, without three sums that are gauges with a counter's suffix. */
-function createProcessMetrics(): Registry {
-  const registry = new Registry()
-  collectDefaultMetrics({ register: registry })
-  for (const { name } of registry.getMetricsAsArray())
-    if (/^nodejs_active_\w+_total$/.test(name)) registry.removeSingleMetric(name)
   return registry
 }
 

@@ -66,7 +66,7 @@ const BAD_BLOCK_ID = refuse(
 
 export function createNodeRoutes(
   iceServers: () => IceServer[],
-  practice: () => ServerBots | null,
+  bots: () => ServerBots | null,
   apps: HostedApps | undefined
 ): { [Id in NodeOperation]: Route<Id> } {
   const blockStreams = new EventStreams(MAX_BLOCK_STREAMS)
@@ -101,8 +101,8 @@ export function createNodeRoutes(
       wantsEvents(request) ? streamStatus(response, spaceStreams, () => spaceEvent(node)) : node.space(null),
     getProof: proofFile,
     getWitness: witnessRoute(),
-    getBootstrap: context => bootstrap(context, iceServers(), practice()?.isAvailable === true),
-    addPracticeNodes: () => practice()?.request() ?? BOTS_DISABLED
+    getBootstrap: context => bootstrap(context, iceServers(), bots()?.isAvailable === true),
+    addPracticeNodes: () => bots()?.request() ?? BOTS_DISABLED
   }
 }
 
@@ -152,7 +152,7 @@ const submitTransaction: Route<'submitTransaction'> = async ({ request, node }) 
 function bootstrap(
   { request, node }: RouteContext,
   iceServers: IceServer[],
-  practiceNodes: boolean
+  hasBots: boolean
 ): Reply<ApiResponses['getBootstrap']> {
   const address = requestedAddress(request.headers)
   if (address === null)
@@ -163,7 +163,7 @@ function bootstrap(
   const { peerId, room, version, family, mode } = node.status()
   const value = {
     networkId: node.networkId,
-    genesis: Buffer.from(node.genesisBytes).toString('hex'),
+    genesis: node.genesisBytes.toHex(),
     relays: [relayMultiaddr(address, peerId)],
     version,
     rules: room.rules,
@@ -171,7 +171,7 @@ function bootstrap(
     mode,
     stateBytes: node.stateBytes?.(),
     ...(iceServers.length > 0 && { iceServers }),
-    ...(practiceNodes && { practiceNodes })
+    ...(hasBots && { hasBots })
   }
   return { ok: true, value }
 }
@@ -211,7 +211,7 @@ function witnessRoute(): Route<'getWitness'> {
     })
     if (!found.ok) return found
     const { check, bytes } = found.value
-    return { ok: true, value: { networkId: node.networkId, check, witness: Buffer.from(bytes).toString('hex') } }
+    return { ok: true, value: { networkId: node.networkId, check, witness: bytes.toHex() } }
   }
 }
 

@@ -6,10 +6,10 @@ import type { ApiResult } from '#shared/apiResult'
 import { checkAppSize, checkSelfContained, decodeAppFile } from '#shared/apps/appFile'
 import type { AppFile } from '#shared/apps/apps'
 import { expandHome } from '#platform/server/homePath'
-import { printError } from '#platform/server/output'
 import { StartError } from '../startError.ts'
 import { newApp } from './hostedApps.ts'
 import type { HostedApps } from './hostedApps.ts'
+import type { Reporter } from '../reporter.ts'
 
 const isFile = (path: string): boolean => existsSync(expandHome(path)) && statSync(expandHome(path)).isFile()
 
@@ -42,7 +42,7 @@ async function readAppFile(path: string): Promise<ApiResult<AppFile>> {
 }
 
 /** @throws StartError if a file cannot be hosted */
-export async function addAppFiles(hosted: HostedApps, paths: readonly string[]): Promise<void> {
+export async function addAppFiles(hosted: HostedApps, paths: readonly string[], report: Reporter): Promise<void> {
   const names = paths.map(path => basename(path))
   const repeated = names.find((name, position) => names.indexOf(name) < position)
   if (repeated !== undefined)
@@ -52,6 +52,6 @@ export async function addAppFiles(hosted: HostedApps, paths: readonly string[]):
     const failure = file.ok ? await hosted.add(newApp(file.value, null)) : file
     if (failure !== null) throw new StartError(`--app: ${failure.message}`)
     const warning = file.ok ? checkSelfContained(file.value) : null
-    if (warning !== null) printError(`--app: ${warning.message}`)
+    if (warning !== null) report.warn(`--app: ${warning.message}`)
   }
 }

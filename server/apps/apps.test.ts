@@ -12,6 +12,7 @@ import { RELEASE_DE6050D3, scratchFolder } from '../testing/released.ts'
 import { ClassAppCommands } from './classApps.ts'
 import { serveClass } from '../testing/servedClass.ts'
 import { HostedApps, MAX_OFFERED_BYTES, newApp } from './hostedApps.ts'
+import { consoleReporter } from '#platform/server/output'
 
 const fileOf = (title: string, fileName = 'vote.html') => ({
   fileName,
@@ -96,7 +97,7 @@ it('refuses an offer that it cannot store, and names a damaged one', async () =>
   onTestFinished(() => errors.mockRestore())
   const [blocked, damaged] = [scratchFolder(), scratchFolder()]
   writeFileSync(join(blocked, 'offers'), '')
-  const hosted = new HostedApps(blocked)
+  const hosted = new HostedApps(blocked, consoleReporter)
   const reply = await new ClassAppCommands(hosted).offer(
     fileOf('Vote'),
     { publicKey: '05', name: 'Ada' },
@@ -106,7 +107,9 @@ it('refuses an offer that it cannot store, and names a damaged one', async () =>
 
   mkdirSync(join(damaged, 'offers'))
   writeFileSync(join(damaged, 'offers', '1.json'), '{"version":1')
-  expect(() => new HostedApps(damaged).load()).toThrow(/1\.json holds an offered application, but is damaged/)
+  expect(() => new HostedApps(damaged, consoleReporter).load()).toThrow(
+    /1\.json holds an offered application, but is damaged/
+  )
 })
 
 it('lets students only offer, and strangers, removed students and other sites do nothing', async () => {
@@ -158,7 +161,7 @@ it('refuses to show anything in a stored room without channels', async () => {
 })
 
 it('gives two students’ equal files different channels, and limits the files and the offers', async () => {
-  const hosted = new HostedApps(scratchFolder())
+  const hosted = new HostedApps(scratchFolder(), consoleReporter)
   const studentAt = (number: number) => ({ publicKey: String(number), name: 'Ada' })
   const add = (number: number) => hosted.add(newApp(fileOf('Vote'), studentAt(number)))
   await Promise.all(Array.from({ length: MAX_HOSTED_APPS }, (_, number) => add(number)))
@@ -176,7 +179,7 @@ it('refuses a damaged file, and changes nothing that it cannot store', async () 
   onTestFinished(() => errors.mockRestore())
   const data = scratchFolder()
   writeFileSync(join(data, 'apps.json'), '{"version":1')
-  const hosted = new HostedApps(data)
+  const hosted = new HostedApps(data, consoleReporter)
   expect(() => hosted.load()).toThrow(/apps\.json holds the hosted applications, but is damaged.*move the file away/)
   expect(readdirSync(data)).toEqual(['apps.json'])
   mkdirSync(join(data, 'apps.json.new'))

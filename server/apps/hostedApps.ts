@@ -6,7 +6,6 @@ import type { AppFile, RoomApp, ShownApp } from '#shared/apps/apps'
 import type { NameOf } from '#shared/classroom/typedNames'
 import type { Hex } from '#shared/hex'
 import { describeWriteFailure } from '#platform/server/atomicFile'
-import { printError } from '#platform/server/output'
 import { notSaved } from '../data/notSaved.ts'
 import { describeAppsFailure, NO_APPS, readAppsFile, removeAppsDraft, writeAppsFile } from './appsFile.ts'
 import type { AppsRecord, HostedApp } from './appsFile.ts'
@@ -20,6 +19,7 @@ import {
   writeOffer
 } from './offersFolder.ts'
 import type { Offer } from './offersFolder.ts'
+import type { Reporter } from '../reporter.ts'
 
 /** Enough random bytes that two ids or launches of one room never collide. */
 const ID_BYTES = 6
@@ -82,14 +82,16 @@ const byFileName = ({ fileName: a }: HostedApp, { fileName: b }: HostedApp): num
 
 export class HostedApps {
   private readonly dataDirectory: string
+  private readonly report: Reporter
   #record = NO_APPS
   #offers: Offer[] = []
   #reportedFailure: string | null = null
   /** Resolves when the latest change has ended. It never rejects. */
   settled: Promise<unknown> = Promise.resolve()
 
-  constructor(dataDirectory: string) {
+  constructor(dataDirectory: string, report: Reporter) {
     this.dataDirectory = dataDirectory
+    this.report = report
   }
 
   /** The caller must have locked the data folder. */
@@ -302,7 +304,7 @@ export class HostedApps {
 
   /** The operator learns the path once, and the teacher gets the cause each time. */
   #notSaved(error: unknown, failure: string): ApiFailure {
-    if (failure !== this.#reportedFailure) printError(failure)
+    if (failure !== this.#reportedFailure) this.report.warn(failure)
     this.#reportedFailure = failure
     return notSaved('The applications', error)
   }

@@ -8,6 +8,7 @@ import { printedErrors } from '../testing/fullDisk.ts'
 import { scratchFolder } from '../testing/released.ts'
 import { ClassAppCommands } from './classApps.ts'
 import { HostedApps } from './hostedApps.ts'
+import { consoleReporter } from '#platform/server/output'
 
 const ROOM = { networkId: '00', room: { rules: RULES_VERSION } }
 const ADA = { publicKey: 'ad'.repeat(32), name: 'Ada Lovelace' }
@@ -19,7 +20,7 @@ const stateOf = (hosted: HostedApps) => ({ apps: hosted.list(), offers: hosted.o
 
 function openFolder() {
   const data = scratchFolder()
-  const hosted = new HostedApps(data)
+  const hosted = new HostedApps(data, consoleReporter)
   const commands = new ClassAppCommands(hosted)
   const teach = (command: AppCommand, room = ROOM) => commands.fromTeacher(command, room)
   async function offer(student: typeof ADA, file: ReturnType<typeof fileOf>) {
@@ -27,7 +28,7 @@ function openFolder() {
     return hosted.offers.at(-1).id
   }
   function afterRestart() {
-    const restarted = new HostedApps(data)
+    const restarted = new HostedApps(data, consoleReporter)
     restarted.load()
     return stateOf(restarted)
   }

@@ -64,23 +64,19 @@ export const isNodeFile = async (file: string): Promise<boolean> =>
  * @throws StartError if the file is damaged or incomplete
  */
 export async function* readFrames(file: string): AsyncGenerator<Uint8Array> {
-  const handle = await open(file, 'r')
+  await using handle = await open(file, 'r')
   const damaged = damagedBackup(file)
   const read = async (length: number): Promise<Uint8Array> => {
     const bytes = length > MAX_NODE_FILE_BYTES ? END : await readNext(handle, length)
     if (bytes.length < length) throw damaged
     return bytes
   }
-  try {
-    let checksum = await read(MAGIC_BYTES)
-    for (;;) {
-      const contents = await read(Buffer.from(await read(FRAME_LENGTH_BYTES)).readUInt32LE())
-      checksum = checksumOf(checksum, contents)
-      if (!equalBytes(await read(HASH_BYTES), checksum)) throw damaged
-      if (contents.length === 0) return
-      yield contents
-    }
-  } finally {
-    await handle.close()
+  let checksum = await read(MAGIC_BYTES)
+  for (;;) {
+    const contents = await read(Buffer.from(await read(FRAME_LENGTH_BYTES)).readUInt32LE())
+    checksum = checksumOf(checksum, contents)
+    if (!equalBytes(await read(HASH_BYTES), checksum)) throw damaged
+    if (contents.length === 0) return
+    yield contents
   }
 }

@@ -13,6 +13,7 @@ import { openStore } from '../data/openStore.ts'
 import { freshServerIdentity } from '../data/serverKey.ts'
 import { exportOrImport } from './exportImport.ts'
 import { recordToFile } from '../room/recordingFile.ts'
+import { consoleReporter } from '#platform/server/output'
 
 const folder = mkdtempSync(join(tmpdir(), 'quorumble-transfer-'))
 const path = (name: string) => join(folder, name)
@@ -25,7 +26,7 @@ afterAll(() => rmSync(folder, { recursive: true }))
  * @returns its secret key
  */
 async function withRoom(name: string) {
-  const store = await openStore(options(name))
+  const store = await openStore(options(name), consoleReporter)
   const { secretKey } = await store.identity(freshServerIdentity)
   await store.init(
     encode(
@@ -40,7 +41,7 @@ async function withRoom(name: string) {
   return secretKey
 }
 const storedKey = async (name: string) => {
-  const store = await openStore(options(name))
+  const store = await openStore(options(name), consoleReporter)
   const { secretKey } = await store.identity(freshServerIdentity)
   await store.close()
   return secretKey
@@ -74,7 +75,7 @@ it('--import keeps a key encrypted that the file has encrypted', { tags: 'slow' 
     readOptions(['--data', path(name), ...more], { QUORUMBLE_PASSPHRASE: 'correct horse battery' })!
   await exportOrImport(withPassphrase('first', '--export', path('sealed.file'), '--with-key'))
   await exportOrImport(withPassphrase('sealed', '--import', path('sealed.file')))
-  const store = await openStore(options('sealed'))
+  const store = await openStore(options('sealed'), consoleReporter)
   expect(await store.sealedKey()).not.toBeNull()
   await store.close()
 })
@@ -93,12 +94,12 @@ it('--import refuses to overwrite a different room and its key, unless --new-net
 
 it('export and import preserve the stored votes of a node that was stopped in the middle of a consensus round', async () => {
   const row = { kind: 'notarise', height: 1, hash: 'aa'.repeat(32), parent: 'bb'.repeat(32) } as const
-  const store = await openStore(options('first'))
+  const store = await openStore(options('first'), consoleReporter)
   await store.castVote(row, [])
   await store.close()
   await exportOrImport(options('first', '--export', path('open.file'), '--with-key'))
   expect(await exportOrImport(options('moved', '--import', path('open.file')))).toContain('signs nothing')
-  const moved = await openStore(options('moved'))
+  const moved = await openStore(options('moved'), consoleReporter)
   expect((await moved.load())!.votes).toEqual([row])
   expect(await moved.closedUpTo()).toBe(0)
   await moved.close()
@@ -136,9 +137,9 @@ it('an export and a replay leave the room in place although a new network is req
 
 it('--record creates the folder for its file, and fails immediately if the file cannot be created', () => {
   const recording = path('lives/today/server.jsonl')
-  recordToFile(recording)
+  using _recording = recordToFile(recording, consoleReporter)
   expect(existsSync(recording)).toBe(true)
-  expect(() => recordToFile(join(file, 'life'))).toThrow(
+  expect(() => recordToFile(join(file, 'life'), consoleReporter)).toThrow(
     /The recording cannot be written to .*\. Give --record another file\./
   )
 })

@@ -4,7 +4,7 @@
  */
 import { StoreError } from '#node/ports'
 import { unlockServerKey } from '../data/serverKey.ts'
-import { withStore } from '../data/openStore.ts'
+import { withStore } from './withStore.ts'
 import type { ServerOptions } from '../serverOptions.ts'
 import { StartError } from '../startError.ts'
 import { checkExportPaths, exportTo } from './exportNode.ts'

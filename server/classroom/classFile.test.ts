@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { NO_PAST } from '#classHost/runtime/classRecord'
 import { ClassFile } from './classFile.ts'
+import { consoleReporter } from '#platform/server/output'
 
 const savedClass = taughtAt => ({
   startedAt: 0,
@@ -27,17 +28,17 @@ describe('ClassFile', () => {
   const path = () => join(folder, 'class.json')
 
   it('returns the last written state after a restart, and leaves no temporary file', async () => {
-    const file = new ClassFile(folder)
+    const file = new ClassFile(folder, consoleReporter)
     expect(file.read()).toBeNull()
     for (const at of [1, 2, 3]) await file.write(savedClass(at), NO_PAST)
-    expect(new ClassFile(folder).read()).toEqual(savedClass(3))
+    expect(new ClassFile(folder, consoleReporter).read()).toEqual(savedClass(3))
     expect(await readdir(folder)).toEqual(['class.json', 'required'])
   })
 
   it('reports a failed write once, and saves the class as soon as it can', async () => {
     const log = vi.spyOn(console, 'error').mockImplementation(() => undefined)
     onTestFinished(() => log.mockRestore())
-    const file = new ClassFile(folder)
+    const file = new ClassFile(folder, consoleReporter)
     const save = () => file.write(savedClass(1), NO_PAST)
     // Permissions would not stop a test that runs as root.
     await mkdir(`${path()}.new`)
@@ -54,7 +55,7 @@ describe('ClassFile', () => {
   it('replaces a class only once its results are stored', async () => {
     const log = vi.spyOn(console, 'error').mockImplementation(() => undefined)
     onTestFinished(() => log.mockRestore())
-    const file = new ClassFile(folder)
+    const file = new ClassFile(folder, consoleReporter)
     const past = { classes: [{ id: 'first', startedAt: 0, students: [], questions: [] }], groups: [] }
     const obstacle = join(folder, 'results.json.new')
     await file.write(savedClass(1), NO_PAST)
@@ -72,7 +73,9 @@ describe('ClassFile', () => {
       { id: 'first', startedAt: 0, students: [{ publicKey: 'cd', name: 'Anna' }], questions: [question] }
     ]
     await writeFile(join(folder, 'results.json'), JSON.stringify({ version: 1, classes }))
-    expect(() => new ClassFile(folder).readPast()).toThrow('holds the results of past classes, but is damaged')
+    expect(() => new ClassFile(folder, consoleReporter).readPast()).toThrow(
+      'holds the results of past classes, but is damaged'
+    )
   })
 
   it.each([
@@ -84,11 +87,13 @@ describe('ClassFile', () => {
       text => text.replace(`"${field}"`, '"other"')
     ])
   ])('refuses and keeps a file that %s', async (_, corrupt) => {
-    const file = new ClassFile(folder)
+    const file = new ClassFile(folder, consoleReporter)
     await file.write(savedClass(1), NO_PAST)
     const damaged = corrupt(await readFile(path(), 'utf8'))
     await writeFile(path(), damaged)
-    expect(() => new ClassFile(folder).read()).toThrow(`${path()} holds the class and its questions, but is damaged`)
+    expect(() => new ClassFile(folder, consoleReporter).read()).toThrow(
+      `${path()} holds the class and its questions, but is damaged`
+    )
     expect(await readFile(path(), 'utf8')).toBe(damaged)
   })
 })

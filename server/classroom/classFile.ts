@@ -8,6 +8,7 @@ import { parseMatchRecord, withMatch } from '#classHost/runtime/matchRecord'
 import { isNoSpace } from '#platform/server/diskSpace'
 import { readDataFile, writeDataFile } from '../data/dataFile.ts'
 import type { DataFileName } from '../data/dataFile.ts'
+import type { Reporter } from '../reporter.ts'
 
 const FILE_NAMES: Record<ClassDocument, DataFileName> = {
   class: 'class.json',
@@ -17,14 +18,16 @@ const FILE_NAMES: Record<ClassDocument, DataFileName> = {
 
 export class ClassFile implements ClassStorage {
   private readonly dataDirectory: string
+  private readonly report: Reporter
   failure: string | undefined
   readonly write = createClassRecordWriter(
     (document, text) => writeDataFile(this.dataDirectory, FILE_NAMES[document], text),
-    error => this.#report(error)
+    error => this.#noteOutcome(error)
   )
 
-  constructor(dataDirectory: string) {
+  constructor(dataDirectory: string, report: Reporter) {
     this.dataDirectory = dataDirectory
+    this.report = report
   }
 
   /**
@@ -44,11 +47,11 @@ export class ClassFile implements ClassStorage {
   }
 
   /** Logs only changes, because the host repeats a failed write until it succeeds. */
-  #report(error: NodeJS.ErrnoException | null): void {
+  #noteOutcome(error: NodeJS.ErrnoException | null): void {
     const before = this.failure
     this.failure = error === null ? undefined : describeFailure(error)
     if (this.failure !== before)
-      console.error(
+      this.report.warn(
         `${join(this.dataDirectory, FILE_NAMES.class)}: ${this.failure ?? 'The class has been saved again.'}`
       )
   }

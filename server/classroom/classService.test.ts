@@ -13,6 +13,7 @@ import { createMetrics } from '../api/metrics.ts'
 import { RelayGate } from '../http/relayGate.ts'
 import { FakeNode, fakeSlices, fakeStatus } from '../testing/fakeNode.ts'
 import { MemoryClassFile } from '../testing/hostedClass.ts'
+import { consoleReporter } from '#platform/server/output'
 
 const SECRET = 'a'.repeat(22)
 const server = signerAt(1)
@@ -30,20 +31,27 @@ function start() {
   service = new ClassService({
     node: () => node,
     controls: () => controls,
-    secret: () => SECRET,
+    secret: SECRET,
     address: new AdvertisedAddress({ host: 'here', port: 80, dataDirectory: '' }),
     now: () => now,
     file,
     next: async () => {
       next++
-    }
+    },
+    report: consoleReporter
   })
 }
 
 beforeAll(async () => {
   const classroom = { answer: (...args) => service.answer(...args), isSuspended: false }
   const current = () => node
-  const handler = createHttpApi({ node: current, metrics: createMetrics(current, () => 0), now: () => now, classroom })
+  const handler = createHttpApi({
+    node: current,
+    metrics: createMetrics(current, new RelayGate(() => null)),
+    now: () => now,
+    classroom,
+    report: consoleReporter
+  })
   front = new FrontServer({ files: new Map(), gate: new RelayGate(() => null), handler })
   base = `http://127.0.0.1:${await front.listen('127.0.0.1', 0)}/api/class`
 })

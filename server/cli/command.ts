@@ -87,7 +87,7 @@ async function server(): Promise<void> {
       `Unknown command "${withoutPassword(command)}".${suggestion(command, [...COMMANDS.keys(), '--help', '--version'])} Run "quorumble --help" for the list of commands.`
     )
   if (command === '--help' || command === '-h') console.log(COMMANDS_HELP)
-  await run(async (store, options) => (await import('../room/openNode.ts')).openNode(store, options), userFolder())
+  await run(async (...args) => (await import('../room/openNode.ts')).openNode(...args), userFolder())
 }
 
 const COMMANDS = new Map(

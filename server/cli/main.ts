@@ -6,4 +6,4 @@ import { run } from './run.ts'
 
 // Load libp2p and the node only after the port is bound, so that a wrong PORT is reported
 // immediately.
-await run(async (store, options) => (await import('../room/openNode.ts')).openNode(store, options))
+await run(async (...args) => (await import('../room/openNode.ts')).openNode(...args))

@@ -16,7 +16,7 @@ import type { Effect } from '#node/base/messages'
 import { StartError } from '../startError.ts'
 import type { ServerOptions } from '../serverOptions.ts'
 import { storeDirectory } from '../data/dataDirectory.ts'
-import { withStore } from '../data/openStore.ts'
+import { withStore } from '../backup/withStore.ts'
 import { freshServerIdentity, unlockServerKey } from '../data/serverKey.ts'
 
 const USE_RECORDED_KEY = 'Give --data the folder of the server that made the recording.'

@@ -1,7 +1,7 @@
 /** Reports the files that the server's user may not use, so that none passes for damaged, locked or copied. */
 import { accessSync, constants, globSync, statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { ownerOf } from '#platform/server/folderOwner'
+import { currentUser, ownerOf } from '#platform/server/folderOwner'
 import { StartError } from '../startError.ts'
 import { storeDirectory, WATERMARKS_FOLDER } from './dataDirectory.ts'
 import { DATA_FILE_NAMES, REQUIRED_FOLDER } from './dataFile.ts'
@@ -38,7 +38,7 @@ export function refuseUnreadable(error: unknown): never {
 
 function denial(path: string, folder: string): StartError {
   const [owner, folderOwner] = [path, folder].map(each => ownerOf(each)?.uid)
-  const user = process.getuid?.()
+  const user = currentUser()
   const problem = `${path} cannot be used: permission denied.`
   if (owner === undefined || user === undefined || owner === user)
     return new StartError(`${problem} Give the server's user access to it, and to the folders around it.`)

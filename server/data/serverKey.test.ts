@@ -7,6 +7,7 @@ import { readOptions } from '../cli/options/options.ts'
 import { contentsOfFolder } from '#scripts/test/fixtures/fileFaults'
 import { StartError } from '../startError.ts'
 import { freshServerIdentity, identityFactory, openServerKey } from './serverKey.ts'
+import { consoleReporter } from '#platform/server/output'
 
 let root = ''
 beforeEach(async () => {
@@ -25,7 +26,7 @@ afterEach(async () => {
 async function start(passphrase: string | null, openKey = false, legacyPassphrases: string[] = []): Promise<string> {
   const store = await openLevelStore(join(root, 'node'), null)
   try {
-    await openServerKey(store, { dataDirectory: root, passphrase, openKey, legacyPassphrases })
+    await openServerKey(store, { dataDirectory: root, passphrase, openKey, legacyPassphrases }, consoleReporter)
     return Buffer.from((await store.identity(freshServerIdentity)).secretKey).toString('hex')
   } finally {
     await store.close()
@@ -65,7 +66,7 @@ describe('server key', () => {
   ])('is named Lighthouse only if the server creates the room (%j, %j)', { tags: 'slow' }, async (args, env, name) => {
     const options = readOptions(args, env)!
     const store = await openLevelStore(join(root, 'node'), null)
-    await openServerKey(store, options)
+    await openServerKey(store, options, consoleReporter)
     const identity = await store.identity(identityFactory(options))
     await store.close()
     expect(identity.name).toMatch(name)

@@ -7,7 +7,8 @@ import { checkPassphrase, SEAL_RANDOM_BYTES } from '#core/crypto/seal'
 import { changePassphrase, sealKey, unlockStore } from '#node/storage/keyLock'
 import type { Identity, NodeStore } from '#node/ports'
 import { StartError } from '../startError.ts'
-import type { ServerOptions } from '../serverOptions.ts'
+import type { RoomOptions } from '../serverOptions.ts'
+import type { Reporter } from '../reporter.ts'
 
 /** The name of the agent of a server that creates a room. */
 const SERVER_NAME = 'Lighthouse'
@@ -29,10 +30,10 @@ export const joiningServerIdentity = (): Identity => ({
 })
 
 /** Returns the function that creates the server's identity if the store has none. */
-export const identityFactory = ({ join = null }: Partial<Pick<ServerOptions, 'join'>>): (() => Identity) =>
+export const identityFactory = ({ join = null }: Partial<Pick<RoomOptions, 'join'>>): (() => Identity) =>
   join === null ? freshServerIdentity : joiningServerIdentity
 
-type KeyOptions = Pick<ServerOptions, 'dataDirectory' | 'legacyPassphrases' | 'passphrase'>
+type KeyOptions = Pick<RoomOptions, 'dataDirectory' | 'legacyPassphrases' | 'passphrase'>
 
 /**
  * Unlocks the key without changing how it is stored.
@@ -67,7 +68,8 @@ async function unlockWithAnyPassphrase(
  */
 export async function openServerKey(
   store: NodeStore,
-  options: KeyOptions & Pick<ServerOptions, 'openKey'> & Partial<Pick<ServerOptions, 'join'>>
+  options: KeyOptions & Pick<RoomOptions, 'openKey'> & Partial<Pick<RoomOptions, 'join'>>,
+  report: Reporter
 ): Promise<void> {
   const currentPassphrase = await unlockWithAnyPassphrase(store, options)
   const { passphrase, openKey } = options
@@ -81,7 +83,7 @@ export async function openServerKey(
   if (!openKey && currentPassphrase === null && (await store.sealedKey()) !== null) return
   const changed = await changePassphrase(store, currentPassphrase, openKey ? null : passphrase, sealRandom())
   if (!changed.ok) throw new StartError(changed.detail)
-  console.log(
+  report.info(
     openKey
       ? 'The key is now stored unencrypted. Anyone who can read the data folder can act as this agent.'
       : 'The key is now encrypted. The passphrase is required at every start.'

@@ -7,7 +7,6 @@ import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { MAX_RELAY_CONNECTIONS } from '#platform/libp2p/limits'
 import type { WebSocketUpgrade } from '#platform/server/sharedPort'
-import { socketBudget } from '#platform/server/socketBudget'
 import { ownPath } from './mountPath.ts'
 import { isLocalClient } from './requestAddress.ts'
 import { throttledSocket } from './throttledSocket.ts'
@@ -65,8 +64,6 @@ export class RelayGate {
   private readonly sockets = new Set<Socket>()
   private readonly perAddress = new Map<string, number>()
   private readonly browserSockets = new Set<Duplex>()
-  /** With few file descriptors, a quarter of them stays free for HTTP. */
-  private readonly affordableSockets = 0.75 * socketBudget()
   private readonly closedTraffic: RelayTraffic = { sent: 0, received: 0 }
   private closed = false
 
@@ -117,8 +114,7 @@ export class RelayGate {
     if (!PATHS.has(ownPath((request.url ?? '').split('?')[0] ?? ''))) return '404 Not Found'
     if (request.method !== 'GET' || String(request.headers.upgrade).toLowerCase() !== 'websocket')
       return '400 Bad Request'
-    if (this.closed || this.sockets.size >= Math.min(this.limits.maxSockets, this.affordableSockets))
-      return '503 Service Unavailable'
+    if (this.closed || this.sockets.size >= this.limits.maxSockets) return '503 Service Unavailable'
     if ((this.perAddress.get(address) ?? 0) >= this.limits.maxSocketsPerAddress) return '429 Too Many Requests'
     return null
   }

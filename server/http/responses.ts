@@ -5,6 +5,7 @@ import { pipeline } from 'node:stream/promises'
 import type { ApiError } from './apiTypes.ts'
 import { accepts, bodyPart, gzipOf, MIN_COMPRESSED_BYTES } from './compression.ts'
 import type { BodyPart } from './compression.ts'
+import type { Reporter } from '../reporter.ts'
 
 /**
  * Allows the page to run only its own scripts. `ws:` and `wss:` are allowed because a room's relay
@@ -124,6 +125,6 @@ export function sendError(
 }
 
 /** Tells the operator why a request got status 500. */
-export function logServerError({ method, url }: IncomingMessage, cause: unknown): void {
-  console.error('%s %s failed with an internal error:', method, url, cause)
+export function logServerError({ method, url }: IncomingMessage, cause: unknown, report: Reporter): void {
+  report.fault(cause, `${method} ${url} failed with an internal error:`)
 }

@@ -13,11 +13,13 @@ import { POST_PATHS } from '../http/endpoints.ts'
 import { frameRedirect } from './framing.ts'
 import { ownPath, withClosingSlash } from '../http/mountPath.ts'
 import { StartError } from '../startError.ts'
-import type { RelayGate } from '../http/relayGate.ts'
+import { RELAY_LIMITS } from '../http/relayGate.ts'
+import type { RelayGate, RelayLimits } from '../http/relayGate.ts'
 import { logServerError, send, sendError } from '../http/responses.ts'
 import { sendFile, sendNotFoundPage } from './fileResponses.ts'
 import type { StaticFile } from './staticFiles.ts'
 import type { Handler } from '../api/httpApi.ts'
+import { consoleReporter } from '#platform/server/output'
 
 /**
  * Maximum length of the path and query, in characters. Valid URLs are far shorter: a block hash has
@@ -53,11 +55,17 @@ const MAX_CONNECTIONS = 4_096
  */
 const MAX_PIPELINED_REQUESTS = 16
 
+/** With few file descriptors, a quarter of them stays free for HTTP. */
+export const affordableRelayLimits = (): RelayLimits => ({
+  ...RELAY_LIMITS,
+  maxSockets: Math.min(RELAY_LIMITS.maxSockets, 0.75 * socketBudget())
+})
+
 export interface FrontServerInit {
   files: ReadonlyMap<string, StaticFile>
   /** Serves the API, the metrics and the health check. */
   handler: Handler
-  gate: RelayGate
+  gate: Pick<RelayGate, 'upgrade'>
   /** Whether a class is running. The page then opens on its join form. */
   hasClass?: () => boolean
   /** Defaults to `IDLE_TIMEOUT_MS`. */
@@ -140,10 +148,7 @@ export class FrontServer {
 
   /** Stops listening and closes all connections. */
   async close(): Promise<void> {
-    this.init.gate.close()
-    const closed = new Promise<void>(resolve => {
-      this.server.close(() => resolve())
-    })
+    const closed = new Promise(resolve => this.server.close(resolve))
     for (const socket of this.sockets) socket.destroy()
     await closed
   }
@@ -184,7 +189,7 @@ export class FrontServer {
     } catch (error) {
       // Reading a body fails if the client disconnects. Any other exception is the server's fault.
       if (error === request.errored) return void response.destroy()
-      logServerError(request, error)
+      logServerError(request, error, consoleReporter)
       if (response.headersSent) response.destroy()
       else
         sendError(request, response, 500, {

@@ -2,8 +2,10 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { LogBuffer } from '#node/views/logBuffer'
 import { readAgentOptions } from '../cli/agent/agentCommand.ts'
 import { readMineOptions } from '../cli/mine/mineCommand.ts'
-import { printEvents, printLog } from './nodeLog.ts'
+import { printLog } from './nodeLog.ts'
+import { printEvents } from '../cli/terminal/nodeEvents.ts'
 import { readOptions } from '../cli/options/options.ts'
+import { consoleReporter } from '#platform/server/output'
 
 function capture() {
   const printed = { out: [] as string[], err: [] as string[] }
@@ -24,7 +26,7 @@ it.each([
   const log = new LogBuffer()
   const write = () => (['info', 'warn', 'error'] as const).forEach(each => log.add(0, each, 'node', each))
   write()
-  printLog(log, level)
+  printLog(log, consoleReporter, level)
   write()
   expect(printed.err.map(line => line.split(' ').at(-1))).toEqual([...expected, ...expected])
   expect(printed.out).toEqual([])
@@ -33,7 +35,7 @@ it.each([
 it('keeps a user’s text on its line, without terminal commands', () => {
   const printed = capture()
   const log = new LogBuffer()
-  printLog(log, 'info', 'node-2')
+  printLog(log, consoleReporter, 'info', 'node-2')
   log.add(1500, 'info', 'agent', '%s\nERROR\u001b[2J\u202e!')
   expect(printed.err).toEqual([String.raw`1970-01-01T00:00:01.500Z node-2 INFO  agent     %s ERROR\x1b[2J!`])
 })

@@ -11,6 +11,7 @@ import { scratchFolder } from '../testing/released.ts'
 import { hasSmallDisks } from '#scripts/test/fixtures/smallDisk'
 import { openServerPlots } from '../threads/plotThread.ts'
 import { ensurePlots } from './plotTotal.ts'
+import { consoleReporter } from '#platform/server/output'
 
 const MIB = 1 << 20
 const SLOW = { tags: 'slow', timeout: scaledTimeout(180_000) }
@@ -25,7 +26,12 @@ describe('the plots that --plot adds', () => {
       if (command?.kind === 'make') added.push(command.bytes / MIB)
       return { ok: true, value: { plots: [...existing, ...added].map(plotOf), sizes, countedBytes } }
     }
-    await ensurePlots({ space, status: () => ({ publicKey: 'ab'.repeat(32) }) }, wanted * MIB, scratchFolder())
+    await ensurePlots(
+      { space, status: () => ({ publicKey: 'ab'.repeat(32) }) },
+      wanted * MIB,
+      scratchFolder(),
+      consoleReporter
+    )
     return { added, errors }
   }
 
@@ -111,7 +117,7 @@ describe.skipIf(!hasSmallDisks())('on a full disk', () => {
     const errors = printedErrors()
     const disk = await testDisk(4)
     const owner = new Uint8Array(32).fill(7)
-    const plots = await openServerPlots(disk.path, owner, false)
+    const plots = await openServerPlots(disk.path, owner, false, consoleReporter)
     onTestFinished(() => plots.end())
     await plots.thread.open(owner)
     disk.fill(MIB / 2)

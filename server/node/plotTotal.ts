@@ -9,7 +9,7 @@ import { MAX_PLOTS_PER_OWNER, PLOT_BYTES } from '#core/limits'
 import { PAGE_LEAVES } from '#core/plots/leafFunctions'
 import { plotFolderName } from '#node/plots/plotStorage'
 import type { NodeRuntime } from '#node/runtime/nodeRuntime'
-import { printError } from '#platform/server/output'
+import type { Reporter } from '../reporter.ts'
 
 /** The pause before a plot that was refused, as on a full disk, is requested again. */
 const RETRY_INTERVAL_MS = 5000
@@ -30,14 +30,14 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((total, each)
  * If the disk refuses a plot, it keeps trying in the background until the node stops.
  * @param parent the folder that holds a plot folder for each key
  */
-export async function ensurePlots(node: PlottingNode, bytes: number, parent: string): Promise<void> {
+export async function ensurePlots(node: PlottingNode, bytes: number, parent: string, report: Reporter): Promise<void> {
   const ownName = plotFolderName(fromHex(node.status().publicKey)!)
   const folder = join(parent, ownName)
   const failure = await addMissingPlots(node, bytes)
   const found = await node.space(null)
-  if (!found.ok) return printError(`The plots in ${folder} cannot be used. ${found.message}`)
+  if (!found.ok) return report.warn(`The plots in ${folder} cannot be used. ${found.message}`)
   if (failure !== null) {
-    printError(`A plot cannot be created in ${folder}. ${failure} The node keeps trying.`)
+    report.warn(`A plot cannot be created in ${folder}. ${failure} The node keeps trying.`)
     void keepTrying(node, bytes)
   }
   const notices = [
@@ -46,7 +46,7 @@ export async function ensurePlots(node: PlottingNode, bytes: number, parent: str
     uncountedNotice(found.value, bytes),
     ...(await otherKeysNotices(parent, ownName))
   ]
-  for (const notice of notices) if (notice !== null) printError(notice)
+  for (const notice of notices) if (notice !== null) report.warn(notice)
 }
 
 /** @returns the reason for the first refusal, or null if there was none */

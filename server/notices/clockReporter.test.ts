@@ -36,17 +36,15 @@ describe('the reports on the clock', () => {
 
 it('gives an operator at a terminal time to stop a start that is far ahead of the chain', async () => {
   vi.useFakeTimers()
-  const printed = vi.spyOn(console, 'error').mockImplementation(() => undefined)
-  onTestFinished(() => {
-    vi.useRealTimers()
-    printed.mockRestore()
-  })
+  onTestFinished(() => void vi.useRealTimers())
+  const printed = vi.fn()
+  const report = { warn: printed, isAttended: true }
   const stored = { blocks: [{ bytes: encode(Block, Block.defaultValue()) }] } as Stored
-  await warnOfClockStep(stored, 7 * DAY_MS, true)
+  await warnOfClockStep(stored, 7 * DAY_MS, report)
   expect(printed).not.toHaveBeenCalled()
 
   const start = vi.fn()
-  void warnOfClockStep(stored, 365 * DAY_MS, true).then(start)
+  void warnOfClockStep(stored, 365 * DAY_MS, report).then(start)
   await vi.advanceTimersByTimeAsync(9000)
   expect(printed).toHaveBeenCalledWith(expect.stringContaining('press Ctrl-C within 10 s'))
   expect(start).not.toHaveBeenCalled()

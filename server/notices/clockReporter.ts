@@ -6,8 +6,8 @@ import type { Status } from '#shared/views/status'
 import { decode } from '#core/encoding/codec'
 import { Block } from '#core/schema'
 import type { Stored } from '#node/ports'
-import { printError } from '#platform/server/output'
 import { DAY_MS, MINUTE_MS, roughDuration } from './roughDuration.ts'
+import type { Reporter } from '../reporter.ts'
 
 /** The smallest difference between room time and this machine's clock that is reported. */
 const REPORTED_OFFSET_MS = 5 * MINUTE_MS
@@ -71,21 +71,21 @@ function describeOffset({ at, roomAheadMs }: Status): string[] {
 }
 
 /**
- * Warns if the clock is far ahead of the stored chain. Call it before the node can propose a block.
- * @param isAttended whether someone may be watching, who then gets time to stop the server
+ * Warns if the clock is far ahead of the stored chain, and gives anyone who is watching time to stop the server.
+ * Call it before the node can propose a block.
  */
-export async function warnOfClockStep(stored: Stored | null, now: number, isAttended: boolean): Promise<void> {
+export async function warnOfClockStep(stored: Stored | null, now: number, report: Reporter): Promise<void> {
   const newest = stored?.blocks.at(-1)
   const block = newest === undefined ? null : decode(Block, newest.bytes)
   if (!block?.ok) return
   const gapMs = now - block.value.header.timestamp
   if (gapMs < SUSPECT_STEP_MS) return
-  const remedy = isAttended
+  const remedy = report.isAttended
     ? `press Ctrl-C within ${CLOCK_GRACE_MS / 1000} s and correct the clock`
     : 'correct the clock'
-  printError(
+  report.warn(
     `This machine's clock says ${dateOf(now)}, which is ${roughDuration(gapMs)} after the room's newest block. ` +
       `If that date is wrong, ${remedy}. Once a block has this date, no later one can have an earlier date.`
   )
-  if (isAttended) await new Promise(resolve => setTimeout(resolve, CLOCK_GRACE_MS))
+  if (report.isAttended) await new Promise(resolve => setTimeout(resolve, CLOCK_GRACE_MS))
 }

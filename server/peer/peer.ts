@@ -26,7 +26,7 @@ import { findSharedRoom } from '../node/roomDiscovery.ts'
 import type { Room } from '../node/roomDiscovery.ts'
 import { checkScriptLoads, printScriptMessages } from './scriptErrors.ts'
 import { version } from '../packageFiles.ts'
-import { printError } from '#platform/server/output'
+import { consoleReporter, printError } from '#platform/server/output'
 
 export interface PeerOptions {
   /**
@@ -112,7 +112,10 @@ export async function openPeer({
         openScripts: async () => (await import('../threads/scriptThread.ts')).openScripts(),
         ...(plots === undefined
           ? {}
-          : { openPlots: onlyIfExisting => openServerPlots(plots, publicKeyOf(identity.secretKey), onlyIfExisting) })
+          : {
+              openPlots: onlyIfExisting =>
+                openServerPlots(plots, publicKeyOf(identity.secretKey), onlyIfExisting, consoleReporter)
+            })
       },
       chain
     )

@@ -15,7 +15,7 @@ import { RULES_VERSION } from '#core/state/version'
 import { CONFLICT_STRATEGIES } from '#node/base/conflictStrategies'
 import { foundersPlot } from '#node/production/foundersPlot'
 import { StartError } from '../startError.ts'
-import type { Membership, ServerOptions } from '../serverOptions.ts'
+import type { Membership, RoomOptions } from '../serverOptions.ts'
 
 const NETWORK_NAME = 'Quorumble'
 
@@ -30,7 +30,7 @@ const STAKE_REWARD = FOUNDER_DEPOSIT / 10n
 
 /** The server options that determine the genesis. */
 export type GenesisOptions = Pick<
-  ServerOptions,
+  RoomOptions,
   'family' | 'blockIntervalMs' | 'membership' | 'authority' | 'leakAfter' | 'committeeSize' | 'conflicts' | 'recovery'
 >
 type Admission = Pick<NetworkOptions, 'membership' | 'founders' | 'plots' | 'blockReward'>
@@ -101,10 +101,7 @@ export function firstGenesis(
 }
 
 /** @throws StartError if the family or mode is unknown, or its parameters are invalid */
-export function firstConfig({
-  family,
-  blockIntervalMs
-}: Pick<ServerOptions, 'family' | 'blockIntervalMs'>): ChainConfig {
+export function firstConfig({ family, blockIntervalMs }: Pick<RoomOptions, 'family' | 'blockIntervalMs'>): ChainConfig {
   const intervalOverride = blockIntervalMs === null ? {} : { blockIntervalMs }
   if (family === null) return { ...defaultRoomConfig(), ...intervalOverride }
   const module = familyModule(family.name)

@@ -25,9 +25,7 @@ it(
       await server.stop()
     })
     const options = { join: `http://127.0.0.1:${server.port}`, name: null, dataDirectory: null, program: null }
-    await Promise.all(
-      Array.from({ length: 8 }, async () => peers.push(await openPeer({ ...options, hasComputeThread: false })))
-    )
+    await Promise.all(Array.from({ length: 8 }, async () => peers.push(await openPeer(options))))
     const nodes = peers.map(({ node }) => node)
     const followers = () => nodes.filter(node => node.status().isFollowing === true)
 

@@ -8,7 +8,7 @@ import { AwakeClock } from '#node/awakeClock'
 import type { HostControls } from '#classHost/runtime/classInit'
 import type { NodeStore } from '#node/ports'
 import type { ServerNode } from '../node/serverNode.ts'
-import { printError } from '#platform/server/output'
+import type { Reporter } from '../reporter.ts'
 
 /** How often the node's status is read. */
 const POLL_MS = 250
@@ -30,12 +30,12 @@ const MAX_POLL_GAP_MS = SETTLE_MS / 4
  * signed. Without this, the key would not vote at those heights, and the chain would stay paused
  * even after a recovery checkpoint.
  */
-export async function reopenClosedHeights(store: NodeStore): Promise<void> {
+export async function reopenClosedHeights(store: NodeStore, report: Reporter): Promise<void> {
   const closedUpTo = await store.closedUpTo()
   const stored = await store.load()
   if (stored === null || closedUpTo <= stored.final.height) return
   await store.reopenHeights()
-  printError(
+  report.warn(
     `Warning: --re-anchor lets this key vote again at heights ${stored.final.height + 1} to ${closedUpTo}. ` +
       'If another node still has a vote that this key signed at those heights, the chain can fork and the key can be penalised for equivocation.'
   )

@@ -4,6 +4,7 @@ import type { Status } from '#shared/views/status'
 import type { NodeRuntime } from '#node/runtime/nodeRuntime'
 import { scheduleGovernance } from './governance.ts'
 import { readOptions } from '../cli/options/options.ts'
+import { consoleReporter } from '#platform/server/output'
 
 const status = {
   family: 'midnight',
@@ -28,7 +29,11 @@ afterEach(() => {
 async function submittedWith(...options: string[]) {
   const submitted: TransactionIntent[] = []
   const submit = async (intent: TransactionIntent) => ({ ok: true, value: submitted.push(intent) })
-  scheduleGovernance({ status: () => status, submit } as unknown as NodeRuntime, readOptions(options, {})!)
+  scheduleGovernance(
+    { status: () => status, submit } as unknown as NodeRuntime,
+    readOptions(options, {})!,
+    consoleReporter
+  )
   await vi.advanceTimersByTimeAsync(10_000)
   return submitted
 }

@@ -6,9 +6,9 @@ import type { TransactionIntent } from '#shared/api'
 import type { Status } from '#shared/views/status'
 import type { NodeRuntime } from '#node/runtime/nodeRuntime'
 import { firstConfig } from './firstGenesis.ts'
-import type { ServerOptions } from '../serverOptions.ts'
+import type { RoomOptions } from '../serverOptions.ts'
 import { onChainName } from '#core/text/displayName'
-import { printLine } from '#platform/server/output'
+import type { Reporter } from '../reporter.ts'
 
 /** How often to check whether the node is ready to submit the operator's transactions. */
 const ELIGIBILITY_POLL_MS = 2000
@@ -20,9 +20,9 @@ interface OperatorRequest {
   rejectedMessage: string
 }
 
-export function scheduleGovernance(node: NodeRuntime, options: ServerOptions): void {
+/** Submits the requests once the node can propose, unless the result has been disposed of by then. */
+export function scheduleGovernance(node: NodeRuntime, options: RoomOptions, report: Reporter): Disposable | null {
   const change = familyChange(node.status(), options)
-  if (change !== null) submitWhenEligible(node, [change])
   const guests = options.invited.map(({ publicKey, name: typed }): OperatorRequest => {
     const name = onChainName(typed) ?? typed
     return {
@@ -31,17 +31,24 @@ export function scheduleGovernance(node: NodeRuntime, options: ServerOptions): v
       rejectedMessage: `${name} is not invited`
     }
   })
-  if (guests.length > 0) submitWhenEligible(node, guests)
+  const requests = change === null ? guests : [change, ...guests]
+  if (requests.length === 0) return null
+  const timer = setInterval(() => {
+    if (node.status().reasonCode !== 'eligible') return
+    clearInterval(timer)
+    submitAll(node, requests, report).catch(report.fault)
+  }, ELIGIBILITY_POLL_MS)
+  return timer.unref()
 }
 
 /** Returns whether `--family` asks for rules that this server may set, and that are not yet in force. */
-export const awaitsFamilyChange = (status: Status, options: ServerOptions): boolean =>
+export const awaitsFamilyChange = (status: Status, options: RoomOptions): boolean =>
   status.room.authority?.mine === true && familyChange(status, options) !== null
 
 /**
  * @returns null if no family was requested, or the room already uses it with the requested settings
  */
-function familyChange(status: Status, options: ServerOptions): OperatorRequest | null {
+function familyChange(status: Status, options: RoomOptions): OperatorRequest | null {
   const { family } = options
   if (family === null) return null
   const { family: currentFamily, mode, room } = status
@@ -74,19 +81,10 @@ function familyChange(status: Status, options: ServerOptions): OperatorRequest |
   }
 }
 
-function submitWhenEligible(node: NodeRuntime, requests: readonly OperatorRequest[]): void {
-  const timer = setInterval(() => {
-    if (node.status().reasonCode !== 'eligible') return
-    clearInterval(timer)
-    void submitAll(node, requests).catch((error: unknown) => console.error(error))
-  }, ELIGIBILITY_POLL_MS)
-  timer.unref()
-}
-
-async function submitAll(node: NodeRuntime, requests: readonly OperatorRequest[]): Promise<void> {
+async function submitAll(node: NodeRuntime, requests: readonly OperatorRequest[], report: Reporter): Promise<void> {
   for (const { intent, acceptedMessage, rejectedMessage } of requests) {
     const result = await node.submit(intent)
-    printLine(
+    report.info(
       result.ok ? acceptedMessage : `${rejectedMessage}: ${result.message.replace(/^The request was rejected: /, '')}`
     )
   }

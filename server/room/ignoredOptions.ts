@@ -5,9 +5,9 @@
 import { withoutPassword } from '#shared/proxyPassword'
 import type { RoomRules } from '#shared/views/room'
 import type { GenesisOptions } from './firstGenesis.ts'
-import type { ServerOptions } from '../serverOptions.ts'
+import type { RoomOptions } from '../serverOptions.ts'
 
-type RequestedOptions = GenesisOptions & Pick<ServerOptions, 'join'>
+type RequestedOptions = GenesisOptions & Pick<RoomOptions, 'join'>
 type CurrentRules = Pick<RoomRules, 'membership' | 'leakAfter' | 'blockIntervalMs'> & {
   authority: { publicKey: string } | null
   terms: Pick<RoomRules['terms'], 'committeeSize' | 'conflicts'>

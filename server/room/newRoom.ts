@@ -1,11 +1,11 @@
 /** Prepares the options with which a running server opens its next room, or the same one again. */
-import type { ServerOptions } from '../serverOptions.ts'
+import type { RoomOptions } from '../serverOptions.ts'
 
 /**
  * Returns the options for a replacement room. It drops those that apply only to the server's first
  * room, such as `--record`.
  */
-export function nextRoomOptions(options: ServerOptions): ServerOptions {
+export function nextRoomOptions(options: RoomOptions): RoomOptions {
   return { ...options, newNetwork: true, reopen: null, join: null, forcesRestart: false, invited: [], record: null }
 }
 
@@ -14,6 +14,6 @@ export function nextRoomOptions(options: ServerOptions): ServerOptions {
  * change to the room, whose rules the teacher may have changed since the start.
  * @param archivedAs the room's folder name, or null if it has not been moved
  */
-export function resumedRoomOptions(options: ServerOptions, archivedAs: string | null): ServerOptions {
+export function resumedRoomOptions(options: RoomOptions, archivedAs: string | null): RoomOptions {
   return { ...options, newNetwork: false, reopen: archivedAs, forcesRestart: false, family: null, invited: [] }
 }

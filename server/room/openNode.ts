@@ -31,25 +31,23 @@ import { scheduleGovernance } from './governance.ts'
 import { openServerPlots } from '../threads/plotThread.ts'
 import { ensurePlots } from '../node/plotTotal.ts'
 import { identityFactory, openServerKey } from '../data/serverKey.ts'
-import { issueIceServers } from '../address/iceServers.ts'
+import { issueIceServers } from '../node/iceServers.ts'
 import { deleteStoredBots } from '../classroom/simulated/storedBots.ts'
 import { simulatedDirectory } from '../data/dataDirectory.ts'
 import { StartError } from '../startError.ts'
 import { checkRecovery, missingAnchorNotice, recoveryWarnings } from './recoveryOptions.ts'
-import { publicMultiaddrs } from '../address/publicMultiaddrs.ts'
 import { readOriginMark } from '../data/restore/originMark.ts'
 import { RestoreGuard } from '../data/restore/restoreGuard.ts'
 import { UNATTENDED_SERVER } from './unattended.ts'
 import { refuseUnfinishedImport } from '../data/unfinishedImport.ts'
 import { findRoom } from '../node/roomDiscovery.ts'
-import type { ServerOptions } from '../serverOptions.ts'
-import type { OpenedNode } from './openedNode.ts'
+import type { RoomOptions } from '../serverOptions.ts'
+import type { OpenedNode, RoomHost } from './roomHost.ts'
 import { ignoredOptionsWarning } from './ignoredOptions.ts'
 import { printLog } from '../node/nodeLog.ts'
 import { warnOfClockStep } from '../notices/clockReporter.ts'
 import { version } from '../packageFiles.ts'
 import { recordToFile } from './recordingFile.ts'
-import { printError, printLine } from '#platform/server/output'
 
 /** Length of the random salt that makes each genesis unique. */
 const SALT_BYTES = 32
@@ -61,16 +59,18 @@ const SALT_BYTES = 32
  */
 export async function openNode(
   store: NodeStore,
-  options: ServerOptions,
+  options: RoomOptions,
+  { report, publicRelays }: RoomHost,
   wrapNetwork: (network: Network) => Network = network => network
 ): Promise<OpenedNode> {
   refuseUnfinishedImport(options.dataDirectory)
-  const onInput = options.record === null ? undefined : recordToFile(options.record)
-  await openServerKey(store, options)
+  await using opening = new AsyncDisposableStack()
+  const recording = opening.use(options.record === null ? null : recordToFile(options.record, report))
+  await openServerKey(store, options, report)
   const identity = await store.identity(identityFactory(options))
   // A damaged database is moved aside with its mark.
   const originMark = await readOriginMark(options.dataDirectory)
-  const chain = await loadChain(store, text => printError(text))
+  const chain = await loadChain(store, report.warn)
   const room = options.join === null ? null : await findRoom(options.join)
   const genesisBytes = chain.stored?.genesis ?? room?.genesis ?? (await createAndStoreGenesis(store, identity, options))
   const genesis = decodeGenesis(genesisBytes)
@@ -88,21 +88,23 @@ export async function openNode(
       `${options.dataDirectory} holds a different room from the one at ${withoutPassword(options.join ?? '')}. Add --new-network to set it aside, or choose another folder with --data.`
     )
   checkRecovery(genesis.value, options)
-  await warnOfClockStep(chain.stored, Date.now(), process.stderr.isTTY)
+  await warnOfClockStep(chain.stored, Date.now(), report)
   if (options.forcesRestart) await deleteStoredBots(simulatedDirectory(options.dataDirectory, networkId))
   const guard = isAuthority(genesis.value, publicKeyOf(identity.secretKey))
-    ? await RestoreGuard.open(options, watermarkFileName(genesisBytes, identity), originMark)
+    ? await RestoreGuard.open(options, watermarkFileName(genesisBytes, identity), originMark, report)
     : null
-  if (options.forcesRestart) await reopenClosedHeights(store)
+  if (options.forcesRestart) await reopenClosedHeights(store, report)
   const { network, accept } = await createRelayNetwork({
     secretKey: identity.secretKey,
     networkId,
     listenPort: 0,
-    announce: publicMultiaddrs(options),
+    announce: publicRelays(),
     iceServers: () => issueIceServers(options.iceServers ?? [], Date.now()),
     relays: room?.relays
   })
   const fast = createNodeFastVerifier()
+  const computeThread = createServerComputeThread()
+  opening.defer(() => computeThread?.end())
   const runtime: RuntimeOptions = {
     store,
     network: wrapNetwork(network),
@@ -116,25 +118,26 @@ export async function openNode(
     recovery: options.recovery,
     renewsRules: true,
     clock: systemClock,
-    ...createNodeVerifier({ verify: async check => fast.verify(check) }, createServerComputeThread()),
+    ...createNodeVerifier({ verify: async check => fast.verify(check) }, computeThread),
     fastSign: nodeFastSign,
     fastVrf: await loadFastVrf(),
     openPlots: onlyIfExisting =>
-      openServerPlots(options.dataDirectory, publicKeyOf(identity.secretKey), onlyIfExisting),
+      openServerPlots(options.dataDirectory, publicKeyOf(identity.secretKey), onlyIfExisting, report),
     version,
-    ...(onInput && { onInput })
+    ...(recording && { onInput: recording.record })
   }
   const node = await NodeRuntime.open(runtime, chain)
   guard?.follow()
-  printLog(node.log, options.log)
+  opening.defer(() => guard?.close())
+  printLog(node.log, report, options.log)
   const ignoredWarning =
     chain.stored === null && room === null ? null : ignoredOptionsWarning(node.status().room, options)
-  if (ignoredWarning !== null) printError(ignoredWarning)
-  for (const warning of recoveryWarnings(node.status().room, options)) printError(warning)
+  if (ignoredWarning !== null) report.warn(ignoredWarning)
+  for (const warning of recoveryWarnings(node.status().room, options)) report.warn(warning)
   const anchorNotice = missingAnchorNotice(node.status().room, options)
-  if (anchorNotice !== null) printLine(anchorNotice)
-  scheduleGovernance(node, options)
-  if (options.plotBytes !== null) void ensurePlots(node, options.plotBytes, options.dataDirectory)
+  if (anchorNotice !== null) report.info(anchorNotice)
+  opening.use(scheduleGovernance(node, options, report))
+  if (options.plotBytes !== null) void ensurePlots(node, options.plotBytes, options.dataDirectory, report)
   const controls = {
     signer: createSigner(identity.secretKey, nodeFastSign),
     setSuspended: createSuspendSwitch({ network, runtime: node }, systemClock),
@@ -143,21 +146,18 @@ export async function openNode(
     submit: (intent: TransactionIntent) => node.submit(intent),
     forceRestart: () => node.forceRestart()
   }
+  const resources = opening.move()
   return {
     node,
     acceptWebSocket: accept,
     controls,
     isRestored: runtime.isRestored,
     abandoned: guard?.abandoned,
-    afterStop: async () => guard?.close()
+    afterStop: () => resources.disposeAsync()
   }
 }
 
-async function createAndStoreGenesis(
-  store: NodeStore,
-  identity: Identity,
-  options: ServerOptions
-): Promise<Uint8Array> {
+async function createAndStoreGenesis(store: NodeStore, identity: Identity, options: RoomOptions): Promise<Uint8Array> {
   const founder = { publicKey: publicKeyOf(identity.secretKey), name: identity.name }
   const bytes = encode(
     Genesis,

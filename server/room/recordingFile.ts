@@ -7,7 +7,7 @@ import { AppendingFile } from '#platform/server/appendingFile'
 import { describeDiskFull } from '#platform/server/atomicFile'
 import { isNoSpace } from '#platform/server/diskSpace'
 import { renameWithRetrySync } from '#platform/server/lockedFiles'
-import { printError } from '#platform/server/output'
+import type { Reporter } from '../reporter.ts'
 
 /** The steps that wait in memory while the disk is full. A replay needs every step, so the recording ends there. */
 const MAX_WAITING_STEP_BYTES = 32 * 1024 * 1024
@@ -20,23 +20,31 @@ const MAX_WAITING_STEP_BYTES = 32 * 1024 * 1024
  */
 export function recordToFile(
   file: string,
+  report: Reporter,
   maxWaitingBytes = MAX_WAITING_STEP_BYTES
-): ReturnType<typeof createRecorder> {
+): Disposable & { record: ReturnType<typeof createRecorder> } {
   let hasStopped = false
   const stop = (cause: string): void => {
     hasStopped = true
-    printError(`Recording to ${file} has stopped, because ${cause}. Restart the server to begin a new recording.`)
+    report.warn(`Recording to ${file} has stopped, because ${cause}. Restart the server to begin a new recording.`)
   }
   const output = new AppendingFile(createRecordingFile(file), maxWaitingBytes, {
     onFailure(error) {
       if (!isNoSpace(error)) return stop(`a write failed (${(error as Error).message})`)
-      printError(`${describeDiskFull(file)} The recording waits in memory for now.`)
+      report.warn(`${describeDiskFull(file)} The recording waits in memory for now.`)
     },
-    onRecovery: () => printError(`The steps that were waiting have been written to ${file}.`)
+    onRecovery: () => report.warn(`The steps that were waiting have been written to ${file}.`)
   })
-  return createRecorder(line => {
+  const record = createRecorder(line => {
     if (!hasStopped && !output.append(Buffer.from(`${line}\n`))) stop('the disk has been full for too long')
   })
+  return {
+    record,
+    [Symbol.dispose]() {
+      hasStopped = true
+      output.close()
+    }
+  }
 }
 
 function createRecordingFile(file: string): number {

@@ -4,12 +4,12 @@ import { recoveryModeOf } from '#core/consensus/recoveryMode'
 import type { Genesis } from '#core/schema'
 import { FIRST_VERSION } from '#core/state/version'
 import { StartError } from '../startError.ts'
-import type { ServerOptions } from '../serverOptions.ts'
+import type { RoomOptions } from '../serverOptions.ts'
 import { isAnchoredBy } from './firstGenesis.ts'
 import type { GenesisOptions } from './firstGenesis.ts'
 
 /** @throws StartError if `--recovery` asks for a mode that the room's genesis rules out */
-export function checkRecovery(genesis: Genesis, { recovery }: Pick<ServerOptions, 'recovery'>): void {
+export function checkRecovery(genesis: Genesis, { recovery }: Pick<RoomOptions, 'recovery'>): void {
   const actual = recoveryModeOf(genesis, FIRST_VERSION.recovery, recovery)
   if (recovery === undefined || recovery === actual) return
   const cause = { none: 'has no authority', proven: 'has no anchor', anchored: 'is anchored' }[actual]
@@ -21,7 +21,7 @@ export function checkRecovery(genesis: Genesis, { recovery }: Pick<ServerOptions
 /** Tells the operator of an older room, who has not chosen to do without an anchor, how to get one. */
 export function missingAnchorNotice(
   room: RoomRules,
-  options: GenesisOptions & Pick<ServerOptions, 'join'>
+  options: GenesisOptions & Pick<RoomOptions, 'join'>
 ): string | null {
   const wouldBeAnchored = isAnchoredBy(options) && options.authority === null && options.join === null
   if (room.recovery === 'anchored' || room.authority?.mine !== true || !wouldBeAnchored) return null
@@ -33,7 +33,7 @@ export function missingAnchorNotice(
 
 export function recoveryWarnings(
   room: RoomRules,
-  { anchorAfterMs, recovery }: Pick<ServerOptions, 'anchorAfterMs' | 'recovery'>
+  { anchorAfterMs, recovery }: Pick<RoomOptions, 'anchorAfterMs' | 'recovery'>
 ): string[] {
   const warnings: string[] = []
   if (anchorAfterMs != null)

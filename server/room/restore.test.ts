@@ -9,6 +9,7 @@ import { freshServerIdentity } from '../data/serverKey.ts'
 import { POLL, serve } from '../testing/inProcessServer.ts'
 import { scratchFolder } from '../testing/released.ts'
 import { exportOrImport } from '../backup/exportImport.ts'
+import { consoleReporter } from '#platform/server/output'
 
 const SLOW = { timeout: scaledTimeout(120_000) }
 
@@ -78,7 +79,7 @@ it(
     )
     await backUp('first')
     await restore('second')
-    const store = await openStore(options('second'))
+    const store = await openStore(options('second'), consoleReporter)
     expect((await store.load()).final.anchor).toBeDefined()
     await store.close()
     await (await serve(options('second', '--re-anchor'))).finalises(3)
@@ -91,7 +92,7 @@ it(
   async () => {
     await stopAfter(batch => batch.final?.height === 2)
     // Earlier releases exported only the height up to which the key had signed.
-    const store = await openStore(options('first'))
+    const store = await openStore(options('first'), consoleReporter)
     await store.replaceIdentity(await store.identity(freshServerIdentity), { height: 3, promises: 9 })
     await store.close()
     await backUp('first')

@@ -31,8 +31,8 @@ afterEach(() => {
 
 async function serve(data, ...args) {
   const nodes = []
-  const open = async (store, options) => {
-    const opened = await openNode(store, options)
+  const open = async (store, options, host) => {
+    const opened = await openNode(store, options, host)
     nodes.push(opened.node)
     return opened
   }

@@ -5,13 +5,13 @@
 import type { HostControls } from '#classHost/runtime/classInit'
 import { forceRestart } from './forcedRestart.ts'
 import { awaitsFamilyChange } from './governance.ts'
-import type { ServerOptions } from '../serverOptions.ts'
+import type { RoomOptions } from '../serverOptions.ts'
 import { PauseReporter } from '../notices/pauseReporter.ts'
 import { isStorageFailing, StorageReporter } from '../notices/storageReporter.ts'
 import { ClockReporter } from '../notices/clockReporter.ts'
 import { TreasuryReporter } from '../notices/treasuryReporter.ts'
 import type { ServerNode } from '../node/serverNode.ts'
-import { printError, printLine } from '#platform/server/output'
+import type { Reporter } from '../reporter.ts'
 
 /** How often the room's status is read. */
 const WATCH_MS = 1000
@@ -23,36 +23,38 @@ const RESUME_AFTER_STORAGE_MS = 120_000
 
 interface Host {
   /** Whether a class's experiment has stopped the room, which then needs no remedy. */
-  isStallDeliberate(): boolean
+  isStallDeliberate: () => boolean
+  report: Reporter
 }
 
-/** @returns a function that ends the supervision */
 export function supervise(
   { node, controls }: { node: ServerNode; controls?: HostControls },
-  options: ServerOptions,
-  host: Host
-): () => void {
+  options: RoomOptions,
+  { isStallDeliberate, report }: Host
+): Disposable {
   const ended = new AbortController()
   if (options.forcesRestart && controls !== undefined)
-    forceRestart(node, () => controls.forceRestart(), ended.signal).then(printLine, (error: unknown) => {
-      if (!ended.signal.aborted) console.error(error)
+    forceRestart(node, () => controls.forceRestart(), ended.signal).then(report.info, (error: unknown) => {
+      if (!ended.signal.aborted) report.fault(error)
     })
-  const reporter = new PauseReporter({ hasJoined: options.join !== null })
+  const pauseReporter = new PauseReporter({ hasJoined: options.join !== null })
   const storageReporter = new StorageReporter(options.dataDirectory)
   let storageFailedAt = -Infinity
   const notices = [new TreasuryReporter(status => awaitsFamilyChange(status, options)), new ClockReporter()]
   const timer = setInterval(() => {
     const status = node.status()
-    for (const line of storageReporter.update(status, node.storeFailure ?? null)) printError(line)
+    for (const line of storageReporter.update(status, node.storeFailure ?? null)) report.warn(line)
     if (isStorageFailing(status)) storageFailedAt = performance.now()
     // Neither a forced restart nor a new room is a remedy for a full disk.
     if (status.paused !== null && performance.now() < storageFailedAt + RESUME_AFTER_STORAGE_MS) return
-    if (status.paused !== null && host.isStallDeliberate()) return
-    for (const line of reporter.update(status)) printLine(line)
-    for (const line of notices.flatMap(notice => notice.update(status))) printLine(line)
+    if (status.paused !== null && isStallDeliberate()) return
+    for (const line of pauseReporter.update(status)) report.info(line)
+    for (const line of notices.flatMap(notice => notice.update(status))) report.info(line)
   }, WATCH_MS)
-  return () => {
-    clearInterval(timer)
-    ended.abort()
+  return {
+    [Symbol.dispose]() {
+      clearInterval(timer)
+      ended.abort()
+    }
   }
 }

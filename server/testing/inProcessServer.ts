@@ -7,7 +7,7 @@ import { scaledTimeout } from '#scripts/test/timeouts'
 import type { ServerOptions } from '../serverOptions.ts'
 import { openNode } from '../room/openNode.ts'
 import { startServer } from '../listener/server.ts'
-import type { OpenNode } from '../room/openedNode.ts'
+import type { OpenNode } from '../room/roomHost.ts'
 
 export const POLL = { timeout: scaledTimeout(60_000), interval: 50 }
 
@@ -23,9 +23,9 @@ export interface InProcessServer {
 /** @param prepare sees the store before the node does */
 export async function serve(options: ServerOptions, prepare?: (store: NodeStore) => void): Promise<InProcessServer> {
   let node!: NodeRuntime
-  const open: OpenNode = async (store, given) => {
+  const open: OpenNode = async (store, given, host) => {
     prepare?.(store)
-    const opened = await openNode(store, given)
+    const opened = await openNode(store, given, host)
     node = opened.node as NodeRuntime
     return opened
   }

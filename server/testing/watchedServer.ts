@@ -4,10 +4,10 @@ import { expect, onTestFinished, vi } from 'vitest'
 import type { NodeStore } from '#node/ports'
 import { scaledTimeout } from '#scripts/test/timeouts'
 import { readOptions } from '../cli/options/options.ts'
-import type { ServerOptions } from '../serverOptions.ts'
+import type { RoomOptions } from '../serverOptions.ts'
 import { openNode } from '../room/openNode.ts'
 import { startServer } from '../listener/server.ts'
-import type { OpenedNode } from '../room/openedNode.ts'
+import type { OpenedNode } from '../room/roomHost.ts'
 
 export const EVENTUALLY = { timeout: scaledTimeout(60_000), interval: 50 }
 
@@ -15,7 +15,7 @@ export const EVENTUALLY = { timeout: scaledTimeout(60_000), interval: 50 }
 export async function startWatchedServer(
   data: string,
   args: readonly string[],
-  prepare?: (store: NodeStore, options: ServerOptions) => Promise<void>
+  prepare?: (store: NodeStore, options: RoomOptions) => Promise<void>
 ) {
   let output = ''
   for (const level of ['log', 'error'] as const) {
@@ -25,9 +25,9 @@ export async function startWatchedServer(
   let opened!: OpenedNode
   const server = await startServer(
     { ...readOptions(['--data', data, ...args], {})!, port: 0 },
-    async (store, options) => {
+    async (store, options, host) => {
       await prepare?.(store, options)
-      return (opened = await openNode(store, options))
+      return (opened = await openNode(store, options, host))
     },
     join(data, 'no page')
   )

@@ -2,11 +2,11 @@
  * Serves the page, the HTTP API and the relay for node 0. The port stays open while that node is
  * crashed, and the API then returns 503.
  */
-import type { Registry } from '@prometheus-io/client'
+import { Registry } from '@prometheus-io/client'
 import type { Network } from '#node/ports'
 import { createRelayNetwork } from '#platform/server/relayNode'
 import { localHost } from '../address/hostAddresses.ts'
-import { FrontServer } from '../listener/frontServer.ts'
+import { affordableRelayLimits, FrontServer } from '../listener/frontServer.ts'
 import { createHttpApi } from '../api/httpApi.ts'
 import { createMetrics } from '../api/metrics.ts'
 import { RelayGate } from '../http/relayGate.ts'
@@ -15,6 +15,8 @@ import { loadStaticFiles } from '../listener/staticFiles.ts'
 import { publicMultiaddrs } from '../address/publicMultiaddrs.ts'
 import type { ServerNode } from '../node/serverNode.ts'
 import { DIST } from '../packageFiles.ts'
+import { consoleReporter } from '#platform/server/output'
+import { processMetrics } from '../listener/processMetrics.ts'
 
 export interface Gateway {
   url: string
@@ -29,7 +31,7 @@ export interface Gateway {
 export async function openGateway(host: string, wantedPort: number, node: () => ServerNode | null): Promise<Gateway> {
   let accept: AcceptWebSocket | null = null
   let metrics: Registry | undefined
-  const gate = new RelayGate(() => (node() === null ? null : accept))
+  const gate = new RelayGate(() => (node() === null ? null : accept), affordableRelayLimits())
   const files = await loadStaticFiles(DIST)
   const handler = createHttpApi({
     node,
@@ -37,12 +39,9 @@ export async function openGateway(host: string, wantedPort: number, node: () => 
     now: () => node()?.status().at ?? Date.now(),
     // Process metrics start monitors that cannot be stopped, so they wait for the first scrape.
     get metrics() {
-      return (metrics ??= createMetrics(
-        node,
-        () => gate.size,
-        () => gate.traffic()
-      ))
-    }
+      return (metrics ??= Registry.merge([processMetrics(), createMetrics(node, gate)]))
+    },
+    report: consoleReporter
   })
   const front = new FrontServer({ files, gate, handler })
   const port = await front.listen(host, wantedPort)

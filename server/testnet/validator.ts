@@ -18,7 +18,7 @@ import { openLevelStore } from '#platform/server/levelStore'
 import { watermarksInFolder } from '#platform/server/watermarkFiles'
 import { printLog } from '../node/nodeLog.ts'
 import type { LogLevel } from '../serverOptions.ts'
-import { printReport } from '#platform/server/output'
+import { consoleReporter, printReport } from '#platform/server/output'
 import { nodeMethods } from '../peer/nodeHandle.ts'
 import { NodeListeners } from '#library/nodeListeners'
 import { storeDirectory, WATERMARKS_FOLDER } from '../data/dataDirectory.ts'
@@ -178,7 +178,7 @@ export class Validator {
         version,
         onInput: reportFinal,
         ...(folder !== null && {
-          openPlots: onlyIfExisting => openServerPlots(folder, this.#signer.publicKey, onlyIfExisting)
+          openPlots: onlyIfExisting => openServerPlots(folder, this.#signer.publicKey, onlyIfExisting, consoleReporter)
         })
       })
       if (this.isEquivocating) node.agent.announceAll(true)
@@ -187,7 +187,7 @@ export class Validator {
       throw error
     }
     this.runtime = node
-    printLog(node.log, host.log, `node-${this.index}`)
+    printLog(node.log, consoleReporter, host.log, `node-${this.index}`)
     this.#listeners.follow(node)
     reportFinal()
   }

@@ -8,6 +8,7 @@ import { yieldToEventLoop } from '#platform/yieldToEventLoop'
 import { openPlotFolder } from '#platform/server/plotFolder'
 import { startPlotThread } from './plotThread.ts'
 import type { PlotThreadData } from './plotThread.ts'
+import { consoleReporter } from '#platform/server/output'
 
 const { folder, port } = workerData as PlotThreadData
 const folderOf = (owner: Uint8Array) => openPlotFolder(join(folder, plotFolderName(owner)))
@@ -17,7 +18,7 @@ expose(
     folderOf,
     yieldToEventLoop,
     now: () => performance.now(),
-    spawnHelper: () => startPlotThread(folder),
+    spawnHelper: () => startPlotThread(folder, consoleReporter),
     gpuGenerator: none,
     gpuScanner: none
   }),

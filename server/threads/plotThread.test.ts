@@ -9,6 +9,7 @@ import { toHex } from '#core/encoding/bytes'
 import { plotFolderName } from '#node/plots/plotStorage'
 import { openServerPlots, startPlotThread } from './plotThread.ts'
 import { PAGE_FUNCTION } from '#core/plots/leafFunctions'
+import { consoleReporter } from '#platform/server/output'
 
 const owner = new Uint8Array(32).fill(7)
 const LEAVES = 1 << 13
@@ -28,8 +29,8 @@ it(
   'a worker thread produces proofs from a proof-of-space plot, even after the plot’s file is truncated and the thread is restarted',
   { tags: 'slow', timeout: 60_000 },
   async () => {
-    expect(await openServerPlots(folder, owner, true), 'no plots are stored yet').toBeNull()
-    const first = await openServerPlots(folder, owner, false)
+    expect(await openServerPlots(folder, owner, true, consoleReporter), 'no plots are stored yet').toBeNull()
+    const first = await openServerPlots(folder, owner, false, consoleReporter)
     expect(await first.thread.open(owner)).toBe('disk')
     await first.thread.make(plotSeedAt(1), LEAVES)
     const { name, root, bytes } = await waitUntilComplete(first.thread)
@@ -41,7 +42,7 @@ it(
     )
     first.end()
     await truncate(join(folder, plotFolderName(owner), name), bytes - 1000)
-    const second = await openServerPlots(folder, owner, true)
+    const second = await openServerPlots(folder, owner, true, consoleReporter)
     await second.thread.open(owner)
     expect(
       await second.thread.answer([{ challenge, difficulty: 256 * 64, sampling: { kind: 'full' } }], [root])
@@ -57,7 +58,7 @@ it(
 it('rejects waiting and later calls when the thread dies of an error, and prints the cause', async () => {
   const errorLog = vi.spyOn(console, 'error').mockImplementation(() => undefined)
   const unref = vi.spyOn(Worker.prototype, 'unref')
-  const { thread, end } = startPlotThread(folder)
+  const { thread, end } = startPlotThread(folder, consoleReporter)
   onTestFinished(() => void vi.restoreAllMocks())
   const waiting = thread.plots()
   end()

@@ -10,7 +10,7 @@ import { LARGEST_PLOT_BYTES } from '#core/limits'
 import { plotFolderName } from '#node/plots/plotStorage'
 import type { PlotThread } from '#node/runtime/plots/plotService'
 import type { OpenedPlots } from '#node/runtime/plots/minerLauncher'
-import { printError } from '#platform/server/output'
+import type { Reporter } from '../reporter.ts'
 
 /** How often the plots are checked for problems, and a full disk for free space. */
 const WATCH_INTERVAL_MS = 2000
@@ -28,12 +28,13 @@ export interface PlotThreadData {
 export async function openServerPlots(
   folder: string,
   owner: Uint8Array,
-  onlyIfExisting: boolean
+  onlyIfExisting: boolean,
+  report: Reporter
 ): Promise<OpenedPlots | null> {
   const ownFolder = join(folder, plotFolderName(owner))
   if (onlyIfExisting && !(await stat(ownFolder).catch(() => null))) return null
-  const { thread, end } = startPlotThread(folder)
-  const stopWatching = watchPlots(thread, ownFolder)
+  const { thread, end } = startPlotThread(folder, report)
+  const stopWatching = watchPlots(thread, ownFolder, report)
   return {
     cores: availableParallelism(),
     maxPlotBytes: LARGEST_PLOT_BYTES,
@@ -46,17 +47,17 @@ export async function openServerPlots(
 }
 
 /**
- * Does what a tab leaves to its user: it prints each problem of a plot once, and continues after a full disk.
+ * Does what a tab leaves to its user: it reports each problem of a plot once, and continues after a full disk.
  * @returns a function that stops watching
  */
-function watchPlots(thread: PlotThread, folder: string): () => void {
+function watchPlots(thread: PlotThread, folder: string, report: Reporter): () => void {
   const reported = new Map<string, string>()
   const check = async (): Promise<void> => {
     for (const { name, state, problem } of await thread.plots()) {
       const path = join(folder, name)
-      if (problem !== null && problem !== reported.get(name)) printError(`${path}: ${problem}`)
+      if (problem !== null && problem !== reported.get(name)) report.warn(`${path}: ${problem}`)
       if (problem !== null) reported.set(name, problem)
-      else if (state === 'whole' && reported.delete(name)) printError(`${path} is now ready for use.`)
+      else if (state === 'whole' && reported.delete(name)) report.warn(`${path} is now ready for use.`)
     }
     await thread.resumeIfSpace()
     timer.refresh()
@@ -67,7 +68,7 @@ function watchPlots(thread: PlotThread, folder: string): () => void {
 }
 
 /** If the thread fails, every call to it rejects, and the rest of the process continues. */
-export function startPlotThread(folder: string): { thread: PlotThread; end: () => void } {
+export function startPlotThread(folder: string, report: Reporter): { thread: PlotThread; end: () => void } {
   const { port1, port2 } = new MessageChannel()
   const data: PlotThreadData = { folder, port: port2 }
   const worker = new Worker(new URL('./plotService.ts', import.meta.url), {
@@ -88,7 +89,7 @@ export function startPlotThread(folder: string): { thread: PlotThread; end: () =
   const { thread, fail } = failable(wrap<PlotThread>(endpoint))
   worker.on('error', ({ message }) => {
     const failure = new Error(`The plot thread has failed (${message}). Restart this node to use its plots again.`)
-    printError(failure.message)
+    report.warn(failure.message)
     fail(failure)
   })
   return { thread, end: () => void worker.terminate() }

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { fakeStatus } from '../../testing/fakeNode.ts'
 import { BOT_LINGER_MS, ServerBots } from './bots.ts'
 
-let running, visitors, unidentified, programs, departed, status, obstacle, isClassRunning, practice, started
+let running, visitors, unidentified, programs, departed, status, obstacle, isClassRunning, bots, started
 
 beforeEach(() => {
   vi.useFakeTimers()
@@ -16,7 +16,7 @@ beforeEach(() => {
   obstacle = null
   isClassRunning = false
   const validator = online => publicKey => ({ publicKey, validator: true, online, status: 'active' })
-  practice = new ServerBots({
+  bots = new ServerBots({
     node: {
       status: () => status,
       slices: () => ({
@@ -43,27 +43,27 @@ beforeEach(() => {
   })
 })
 afterEach(() => {
-  practice.close()
+  bots.close()
   vi.useRealTimers()
 })
 
 it('starts two nodes however often it is asked, and replaces one that has stopped', () => {
-  for (let i = 0; i < 5; i++) expect(practice.request()).toEqual({ ok: true, value: { running: 2 } })
+  for (let i = 0; i < 5; i++) expect(bots.request()).toEqual({ ok: true, value: { running: 2 } })
   expect([[...running], started]).toEqual([['GiggleBot', 'DivaBot'], 2])
   running.delete('GiggleBot')
-  practice.request()
+  bots.request()
   expect([running.size, started]).toEqual([2, 3])
 })
 
 it('starts the nodes for a page that is connected but has not yet told the server its key', () => {
   visitors = []
   unidentified = [null]
-  expect(practice.request()).toEqual({ ok: true, value: { running: 2 } })
+  expect(bots.request()).toEqual({ ok: true, value: { running: 2 } })
 })
 
 it.each([[[]], [['a', 'b', 'c']]])('starts no node when the visitors are %j', present => {
   visitors = present
-  expect(practice.request()).toEqual({ ok: true, value: { running: 0 } })
+  expect(bots.request()).toEqual({ ok: true, value: { running: 0 } })
 })
 
 it.each([
@@ -72,12 +72,12 @@ it.each([
   ['room-paused', () => (status.paused = { since: 1 })]
 ])('refuses with %s', (code, arrange) => {
   arrange()
-  expect(practice.request()).toMatchObject({ ok: false, code })
+  expect(bots.request()).toMatchObject({ ok: false, code })
   expect(started).toBe(0)
 })
 
 it('keeps the nodes through a reload, and removes them once no visitor has come for a while', () => {
-  practice.request()
+  bots.request()
   for (const present of [[], ['visitor'], []]) {
     visitors = present
     vi.advanceTimersByTime(BOT_LINGER_MS - 2000)
@@ -101,7 +101,7 @@ it('does not keep the nodes for another server or an agent, unless it repeats th
   visitors = []
   programs = ['agent']
   for (let i = 0; i < 3; i++) {
-    practice.request()
+    bots.request()
     vi.advanceTimersByTime(BOT_LINGER_MS - 2000)
     expect([running.size, started]).toEqual([2, 2])
   }
@@ -113,7 +113,7 @@ it.each([
   ['paused', { since: 1 }],
   ['stalledSince', 1]
 ])('keeps the nodes while the status has %s, and removes them afterwards', (field, value) => {
-  practice.request()
+  bots.request()
   visitors = []
   status[field] = value
   vi.advanceTimersByTime(2 * BOT_LINGER_MS)
@@ -124,7 +124,7 @@ it.each([
 })
 
 it.each([3_600_000, -3_600_000])('keeps the nodes for the usual time when the clock jumps by %i ms', ms => {
-  practice.request()
+  bots.request()
   visitors = []
   vi.setSystemTime(Date.now() + ms)
   vi.advanceTimersByTime(BOT_LINGER_MS - 5000)
@@ -134,14 +134,14 @@ it.each([3_600_000, -3_600_000])('keeps the nodes for the usual time when the cl
 })
 
 it('removes the nodes when a class starts', () => {
-  practice.request()
+  bots.request()
   isClassRunning = true
   vi.advanceTimersByTime(1000)
   expect(running.size).toBe(0)
 })
 
 it('removes the nodes one at a time once four other validators are online', () => {
-  practice.request()
+  bots.request()
   visitors = ['a', 'b']
   vi.advanceTimersByTime(10_000)
   expect(running.size).toBe(2)

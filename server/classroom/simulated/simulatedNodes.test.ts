@@ -8,6 +8,7 @@ import { fakeStatus } from '../../testing/fakeNode.ts'
 import { RETAINED_BLOCKS } from './departedStudents.ts'
 import { ServerSimulatedNodes } from './simulatedNodes.ts'
 import { deleteStoredBots } from './storedBots.ts'
+import { consoleReporter } from '#platform/server/output'
 
 const STORED = ['1', '2'].map(digit => digit.repeat(64))
 const ROOM = { ...fakeStatus.room, authority: { mine: true }, carriesOn: true, recovery: 'anchored' }
@@ -41,7 +42,8 @@ describe('ServerSimulatedNodes', () => {
         const thread = { ...events, posted: [], post: message => thread.posted.push(message), end: vi.fn() }
         threads.push(thread)
         return thread
-      }
+      },
+      report: consoleReporter
     })
   const store = () => Promise.all(STORED.map(key => mkdir(join(folder, key))))
   const recallsOf = keys => keys.map(publicKey => ({ kind: 'recall', publicKey }))

@@ -17,7 +17,7 @@ import type { ServerNode } from '../../node/serverNode.ts'
 import type { StudentThread, StudentThreadEvents, FromThread, StudentRoom, ToThread } from './threadMessages.ts'
 import { DepartedStudents } from './departedStudents.ts'
 import { StoredBots } from './storedBots.ts'
-import { printError } from '#platform/server/output'
+import type { Reporter } from '../../reporter.ts'
 
 /** How often the pool checks whether the room needs its departed students. */
 const WATCH_MS = 1000
@@ -47,6 +47,7 @@ export interface PoolInit {
   /** Whether the server runs bots. If not, a stored bot votes only until the room can do without it. */
   keepsBots: boolean
   startThread: (room: StudentRoom, events: StudentThreadEvents) => StudentThread
+  report: Reporter
 }
 
 export class ServerSimulatedNodes implements SimulatedNodes {
@@ -70,7 +71,7 @@ export class ServerSimulatedNodes implements SimulatedNodes {
   constructor(init: PoolInit) {
     this.init = init
     const { height, quorum } = init.node.status()
-    this.#storedBots = new StoredBots(init.folder)
+    this.#storedBots = new StoredBots(init.folder, init.report)
     this.#departed = new DepartedStudents(init.folder, height)
     this.#timer = setInterval(() => this.#watch(), WATCH_MS)
     // After a crash, do not wait for a pause that is certain to come.
@@ -233,7 +234,7 @@ export class ServerSimulatedNodes implements SimulatedNodes {
   }
 
   #fail(reason: string): void {
-    if (this.#failure === null) printError(`A simulated student stopped: ${reason}`)
+    if (this.#failure === null) this.init.report.warn(`A simulated student stopped: ${reason}`)
     this.#failure = reason
   }
 

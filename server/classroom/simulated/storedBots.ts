@@ -13,20 +13,22 @@ import { parse } from '#shared/parse'
 import { messageOf } from '#shared/text/errorMessage'
 import { writePrivateFile } from '#platform/server/atomicFile'
 import { removeWithRetry } from '#platform/server/lockedFiles'
-import { printError } from '#platform/server/output'
+import type { Reporter } from '../../reporter.ts'
 
 const FILE_NAME = 'bots.json'
 const KeysByName = record(string(), pipe(string(), regex(/^[0-9a-f]{64}$/)))
 
 export class StoredBots {
   private readonly folder: string
+  private readonly report: Reporter
   readonly #keys: Map<string, Hex>
   /** Resolves once every change so far has been written. It never rejects. */
   saved: Promise<void> = Promise.resolve()
 
   /** @param folder the folder with the databases of the room's simulated nodes */
-  constructor(folder: string) {
+  constructor(folder: string, report: Reporter) {
     this.folder = folder
+    this.report = report
     this.#keys = new Map(Object.entries(readKeys(folder)))
   }
 
@@ -57,7 +59,7 @@ export class StoredBots {
       .then(() => mkdir(this.folder, { recursive: true, mode: 0o700 }))
       .then(() => writePrivateFile(path, JSON.stringify(Object.fromEntries(this.#keys))))
       .catch((error: unknown) =>
-        printError(`${path} cannot be written (${messageOf(error)}), so a restart will replace the bots.`)
+        this.report.warn(`${path} cannot be written (${messageOf(error)}), so a restart will replace the bots.`)
       )
   }
 }

@@ -9,7 +9,8 @@ import { formatFlags, HELP_FLAG, readFlags } from '../options/flags.ts'
 import type { Environment, FlagTable, FlagValues } from '../options/flags.ts'
 import { runLightAgent } from './lightAgent.ts'
 import { warnOfIgnoredVariables } from '../options/ignoredVariables.ts'
-import { printEvents, printLog } from '../../node/nodeLog.ts'
+import { printLog } from '../../node/nodeLog.ts'
+import { printEvents } from '../terminal/nodeEvents.ts'
 import { LOG_FLAG, readLogLevel } from '../options/logOption.ts'
 import type { LogLevel } from '../../serverOptions.ts'
 import { StartError } from '../../startError.ts'
@@ -19,7 +20,7 @@ import { openPeer } from '../../peer/peer.ts'
 import { readTextFile } from '../options/textFile.ts'
 import { requireUserFolder } from '../options/userFolder.ts'
 import { expandHome } from '#platform/server/homePath'
-import { printError, printLine } from '#platform/server/output'
+import { consoleReporter, printError, printLine } from '#platform/server/output'
 
 /** Accepts a trailing `.txt`, because Notepad appends it and Windows hides it from the user. */
 const TOML_FILE = /\.toml(?:\.txt)?$/i
@@ -144,7 +145,7 @@ export async function runAgent(options: AgentOptions | LightAgentOptions): Promi
   printLine(`${name} is in room ${networkId.slice(0, 16)}, data in ${dataDirectory}. Press Ctrl-C to stop.`)
   const notice = shortenedNameNotice(options.name, name)
   if (notice !== null) printLine(notice)
-  printLog(node.log, log)
+  printLog(node.log, consoleReporter, log)
   node.subscribe(({ events }) => printEvents(events, node.log, log))
   return { stop }
 }

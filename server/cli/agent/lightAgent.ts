@@ -2,10 +2,11 @@
 import type { FinalHead } from '#shared/views/light'
 import { finalHeads } from '#library/lightNodeHandle'
 import type { LightRuntime } from '#node/runtime/light/lightRuntime'
-import { printError, printLine } from '#platform/server/output'
+import { consoleReporter, printError, printLine } from '#platform/server/output'
 import { openLightPeer } from '../../peer/lightPeer.ts'
 import type { LightPeerOptions } from '../../peer/lightPeer.ts'
-import { printEvents, printLog } from '../../node/nodeLog.ts'
+import { printLog } from '../../node/nodeLog.ts'
+import { printEvents } from '../terminal/nodeEvents.ts'
 import type { LogLevel } from '../../serverOptions.ts'
 
 export async function runLightAgent(options: LightPeerOptions, log?: LogLevel): Promise<{ stop(): Promise<void> }> {
@@ -15,7 +16,7 @@ export async function runLightAgent(options: LightPeerOptions, log?: LogLevel): 
     `${name} follows room ${networkId.slice(0, 16)} as a light node, data in ${options.dataDirectory}. Press Ctrl-C to stop.`
   )
   printLine(`Its public key is ${publicKey}.`)
-  printLog(node.log, log)
+  printLog(node.log, consoleReporter, log)
   printChanges(node, log)
   void printFinalHeads(node)
   return { stop }

@@ -17,7 +17,8 @@ import { CHAIN_FOLDER, checkDrives, holdsMinerData, watchPlotDrive } from './plo
 import { PlotListWriter, readPlotList } from './plotList.ts'
 import type { MinerPaths } from './plotList.ts'
 import { STOP_TIMEOUT_MS } from '../process/shutdown.ts'
-import { printEvents, printLog } from '../../node/nodeLog.ts'
+import { printLog } from '../../node/nodeLog.ts'
+import { printEvents } from '../terminal/nodeEvents.ts'
 import { StartError } from '../../startError.ts'
 import { openPeer } from '../../peer/peer.ts'
 import type { Peer } from '../../peer/peer.ts'
@@ -28,7 +29,7 @@ import { readOptionalTextFile, readTextFile } from '../options/textFile.ts'
 import { describeWriteFailure, PRIVATE_MODE, writeNewFile } from '#platform/server/atomicFile'
 import { ignoreFileInGit } from '#platform/server/gitIgnore'
 import { expandHome } from '#platform/server/homePath'
-import { printError, printLine } from '#platform/server/output'
+import { consoleReporter, printError, printLine } from '#platform/server/output'
 
 /** How often the miner polls its plots and settings file, and how often it logs statistics. */
 const POLL_INTERVAL_MS = 2_000
@@ -147,12 +148,12 @@ export async function mine(
     plots
   })
   const { node } = peer
-  printLog(node.log, log)
+  printLog(node.log, consoleReporter, log)
   for (const warning of await missingPlotWarnings(paths.list, await readSpaceView(peer), plotBytes !== null))
     printError(warning)
   await applySettings(peer, settings)
   await node.space({ kind: 'scan', how: scan })
-  if (plotBytes !== null) await ensurePlots(node, plotBytes, plots)
+  if (plotBytes !== null) await ensurePlots(node, plotBytes, plots, consoleReporter)
   const list = new PlotListWriter(paths)
   await list.write(await readSpaceView(peer))
   const { name, networkId } = node.status()

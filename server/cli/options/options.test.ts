@@ -19,7 +19,7 @@ describe('readOptions', () => {
       dataDirectory: './data',
       newNetwork: false,
       reopen: null,
-      practiceNodes: true,
+      hasBots: true,
       blockIntervalMs: null,
       family: null,
       membership: null,
@@ -74,9 +74,9 @@ describe('readOptions', () => {
     for (const no of ['0', 'false', 'no', 'Off', ''])
       expect(readOptions([], { QUORUMBLE_NEW_NETWORK: no, QUORUMBLE_PRACTICE_NODES: no })).toMatchObject({
         newNetwork: false,
-        practiceNodes: no === ''
+        hasBots: no === ''
       })
-    expect(readOptions(['--no-practice-nodes'], {})).toMatchObject({ practiceNodes: false })
+    expect(readOptions(['--no-practice-nodes'], {})).toMatchObject({ hasBots: false })
     expect(() => readOptions([], { QUORUMBLE_NEW_NETWORK: 'please' })).toThrow(
       'QUORUMBLE_NEW_NETWORK is "please". Set it to 1 for yes or 0 for no.'
     )
@@ -118,7 +118,7 @@ describe('readOptions', () => {
       allowedHosts: [],
       iceServers: [],
       reopen: null,
-      practiceNodes: true,
+      hasBots: true,
       host: '0.0.0.0',
       port: 9000,
       dataDirectory: '/tmp/x',

@@ -58,7 +58,7 @@ export function readOptions(
     stateDirectory: stateFolder(env),
     newNetwork: flags['new-network'] ?? false,
     reopen: flags.reopen ?? null,
-    practiceNodes: flags['practice-nodes'] ?? true,
+    hasBots: flags['practice-nodes'] ?? true,
     blockIntervalMs: interval ? readInterval(interval) : null,
     family: readFamily(flags.family),
     join: flags.join || null,

@@ -3,6 +3,8 @@
  * the shell that runs the command, but the shell exits without passing it on. A command should
  * still stop when `npm start` or `npx` is terminated, so it watches for a change of its parent
  * process id. A command that was put in the background is meant to outlive its parent.
+ *
+ * `npm start` loads this file before any package is installed, so it may import only Node's modules.
  */
 import { spawnSync } from 'node:child_process'
 import { fstatSync, readFileSync, statSync } from 'node:fs'
@@ -25,14 +27,13 @@ const isWatched =
 export const PARENT_EXIT_MESSAGE =
   'Quorumble is stopping, because npm or the program that started it has ended. To keep it running, start it in the background: end its command with "&", or spawn it detached with its output in a file.'
 
-export const hasParentExited = () => process.ppid !== firstParent
+export const hasParentExited = (): boolean => process.ppid !== firstParent
 
 /**
- * @param callback called once when the parent has exited. It is never called if this
- * process does not run under npm or was put in the background, nor on Windows, where a process
- * keeps its parent's id.
+ * Calls `callback` once when the parent has exited. It is never called if this process does not run
+ * under npm or was put in the background, nor on Windows, where a process keeps its parent's id.
  */
-export function onParentExit(callback: () => void) {
+export function onParentExit(callback: () => void): void {
   if (!isWatched) return
   const timer = setInterval(() => {
     if (!hasParentExited()) return
@@ -46,7 +47,7 @@ export function onParentExit(callback: () => void) {
  * A shell gives a background job no input. That alone proves nothing, because a test harness may
  * give npm none either, so the parent must also be a shell that can have such a job.
  */
-function isBackgroundJob() {
+function isBackgroundJob(): boolean {
   const input = fstatSync(0)
   if (!input.isCharacterDevice() || input.rdev !== statSync(devNull).rdev) return false
   const parent = commandLineOf(firstParent) || (process.env.npm_lifecycle_script ?? '')
@@ -54,7 +55,7 @@ function isBackgroundJob() {
 }
 
 /** Whether this process leads its own group, and no parent reads its output. */
-function isDetached() {
+function isDetached(): boolean {
   const output = fstatSync(1)
   if (output.isFIFO() || output.isSocket()) return false
   try {

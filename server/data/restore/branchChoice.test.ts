@@ -9,6 +9,7 @@ import { scratchFolder } from '../../testing/released.ts'
 import { readOriginMark } from './originMark.ts'
 import { OutsideCounts } from './outsideCounts.ts'
 import { RestoreGuard } from './restoreGuard.ts'
+import { consoleReporter } from '#platform/server/output'
 
 /** Two copies as release 0.10.0 leaves them: `live` has 90 vote records, and `backup` has 50. */
 async function twoCopies() {
@@ -28,7 +29,7 @@ async function twoCopies() {
   async function maySign(name, forcesRestart = false) {
     const dataDirectory = join(top, name)
     const options = { dataDirectory, stateDirectory, forcesRestart }
-    return !(await RestoreGuard.open(options, 'key', await readOriginMark(dataDirectory))).isRestored
+    return !(await RestoreGuard.open(options, 'key', await readOriginMark(dataDirectory), consoleReporter)).isRestored
   }
   return { maySign }
 }

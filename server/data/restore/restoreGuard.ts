@@ -5,13 +5,13 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { newestRecord } from '#node/storage/store/watermarkStore'
-import { printError } from '#platform/server/output'
-import type { ServerOptions } from '../../serverOptions.ts'
+import type { RoomOptions } from '../../serverOptions.ts'
 import { WATERMARKS_FOLDER } from '../dataDirectory.ts'
 import { markAsRestored, writeOriginMark } from './originMark.ts'
 import { OutsideCounts } from './outsideCounts.ts'
 import { branchShownBy, restoreShownBy } from './restoreEvidence.ts'
 import type { OriginMark, RestoreEvidence, RestoreKind } from './restoreEvidence.ts'
+import type { Reporter } from '../../reporter.ts'
 
 /** How often the count outside the data folder catches up. No vote waits for it. */
 const COUNT_INTERVAL_MS = 2000
@@ -31,11 +31,12 @@ export const RESTORED_NOTE =
 const FORCED_NOTE =
   'The forced restart continues it all the same. If any node has later final blocks, those are lost and that node must rejoin.'
 
-type GuardOptions = Pick<ServerOptions, 'dataDirectory' | 'forcesRestart' | 'stateDirectory'>
+type GuardOptions = Pick<RoomOptions, 'dataDirectory' | 'forcesRestart' | 'stateDirectory'>
 
 export class RestoreGuard {
   private readonly options: GuardOptions
   private readonly watermarkName: string
+  private readonly report: Reporter
   /** The restore because of which the node must sign nothing. */
   #restore: RestoreKind | null = null
   readonly #counts: OutsideCounts | null
@@ -48,7 +49,8 @@ export class RestoreGuard {
   /** Resolves if another copy of the data starts a later branch while the node runs. */
   readonly abandoned = this.#abandonment.promise
 
-  private constructor(options: GuardOptions, watermarkName: string) {
+  private constructor(options: GuardOptions, watermarkName: string, report: Reporter) {
+    this.report = report
     this.options = options
     this.watermarkName = watermarkName
     this.#counts = options.stateDirectory === undefined ? null : new OutsideCounts(options.stateDirectory)
@@ -59,8 +61,8 @@ export class RestoreGuard {
    * before the node starts.
    * @throws StartError if the evidence cannot be read, or a new branch cannot be recorded
    */
-  static async open(options: GuardOptions, watermarkName: string, mark: OriginMark | null): Promise<RestoreGuard> {
-    const guard = new RestoreGuard(options, watermarkName)
+  static async open(options: GuardOptions, watermarkName: string, mark: OriginMark | null, report: Reporter): Promise<RestoreGuard> {
+    const guard = new RestoreGuard(options, watermarkName, report)
     await guard.#examine(mark)
     return guard
   }
@@ -90,7 +92,7 @@ export class RestoreGuard {
     const evidence = { votes: (await this.#readVotes()) ?? 0, mark, outside }
     const restore = restoreShownBy(evidence)
     if (restore !== null)
-      printError(`${FINDINGS[restore](dataDirectory)} ${forcesRestart ? FORCED_NOTE : RESTORED_NOTE}`)
+      this.report.warn(`${FINDINGS[restore](dataDirectory)} ${forcesRestart ? FORCED_NOTE : RESTORED_NOTE}`)
     this.#restore = forcesRestart ? null : restore
     this.#branch = branchShownBy(evidence)
     const hasMoved = restore === null && mark?.isOriginal === false
@@ -146,7 +148,7 @@ export class RestoreGuard {
       const { cause, message } = error as Error
       if (this.#hasReportedDenial || (cause as NodeJS.ErrnoException).code !== 'EACCES') return
       this.#hasReportedDenial = true
-      printError(`${message} Until then, the server may not notice that its data has been rolled back.`)
+      this.report.warn(`${message} Until then, the server may not notice that its data has been rolled back.`)
     }
   }
 

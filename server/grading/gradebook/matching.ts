@@ -25,8 +25,7 @@ const inAnyOrder = (text: string): string => wordsOf(text).sort().join(' ')
 /** Returns a function that finds the students who have a key. */
 function indexBy(students: ListedStudent[], keysOf: (student: ListedStudent) => string[]) {
   const index = new Map<string, Set<ListedStudent>>()
-  for (const student of students)
-    for (const key of keysOf(student)) index.set(key, (index.get(key) ?? new Set()).add(student))
+  for (const student of students) for (const key of keysOf(student)) index.getOrInsert(key, new Set()).add(student)
   index.delete('')
   return (key: string): ListedStudent[] => [...(index.get(key) ?? [])]
 }

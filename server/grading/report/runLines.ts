@@ -185,7 +185,7 @@ function sendsOf(sent: readonly TracedMessage[], trace: RunTrace): string[] {
   const receivers = new Map<string, string[]>()
   for (const message of sent) {
     const text = message.original ?? message.text
-    receivers.set(text, [...(receivers.get(text) ?? []), trace.instances[message.to]!.name + fateOf(message, trace)])
+    receivers.getOrInsert(text, []).push(trace.instances[message.to]!.name + fateOf(message, trace))
   }
   return [...receivers].map(([text, names]) => `sends ${text} to ${names.join(', ')}`)
 }

@@ -1,5 +1,5 @@
 /** Appends to an open file, such as a log. While the disk is full or a terminal is held, it keeps the text in memory. */
-import { writeSync } from 'node:fs'
+import { closeSync, writeSync } from 'node:fs'
 import { isNoSpace } from './diskSpace.ts'
 
 /** The pause before a refused write is repeated. */
@@ -51,6 +51,13 @@ export class AppendingFile {
     if (this.#retryTimer === null) return
     this.#stopRetrying()
     this.listener.onRecovery()
+  }
+
+  /** Makes a last attempt to write what is waiting, and closes the file. */
+  close(): void {
+    this.flush()
+    this.#stopRetrying()
+    closeSync(this.descriptor)
   }
 
   #writeWaiting(): void {

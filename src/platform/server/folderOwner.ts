@@ -64,3 +64,6 @@ export function becomeOwner({ uid, gid }: Owner, neededFolders: readonly string[
     return false
   }
 }
+
+/** The id of the user who runs this program. Windows has none. */
+export const currentUser = (): number | undefined => process.getuid?.()

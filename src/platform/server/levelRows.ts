@@ -95,7 +95,7 @@ function valueOf({ table, row }: Addition): Uint8Array {
       return prependNumber(row.epoch, row.bytes)
     case 'snapshots': {
       const { hash, stateRoot, at, manifest, chunkRoots } = row
-      return encodeJson({ hash, stateRoot, at, chunkRoots, manifest: Buffer.from(manifest).toString('base64') })
+      return encodeJson({ hash, stateRoot, at, chunkRoots, manifest: manifest.toBase64() })
     }
     case 'certificates':
     case 'chunks':
@@ -176,14 +176,13 @@ function splitNumber(value: Uint8Array): { number: number; bytes: Uint8Array } |
   }
 }
 
-const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
 const bytesOf = (text: unknown, encoding: 'hex' | 'base64'): Uint8Array | null =>
   typeof text === 'string' ? toPlainBytes(Buffer.from(text, encoding)) : null
 
 const keyAsText = (key: StoredKey): object =>
   'sealed' in key
-    ? { name: key.name, publicKey: key.publicKey, sealed: hex(key.sealed) }
-    : { secretKey: hex(key.secretKey), name: key.name }
+    ? { name: key.name, publicKey: key.publicKey, sealed: key.sealed.toHex() }
+    : { secretKey: key.secretKey.toHex(), name: key.name }
 
 function keyFromText(text: unknown): unknown {
   const { name, secretKey, publicKey, sealed } = Object(text) as Record<string, unknown>

@@ -22,6 +22,17 @@ export const printLine = (text: string): void => console.log(asOneLine(text))
 /** Prints exactly one line to standard error. */
 export const printError = (text: string): void => console.error(asOneLine(text))
 
+/** Prints what a room reports. */
+export const consoleReporter = {
+  info: printLine,
+  warn: printError,
+  fault: (error: unknown, context?: string): void =>
+    context === undefined ? console.error(error) : console.error('%s', context, error),
+  get isAttended(): boolean {
+    return process.stderr.isTTY
+  }
+}
+
 /** Prints a text such as a stack trace to standard error. Later lines are indented, so none can pass for a new report. */
 export function printReport(text: string): void {
   const [first = '', ...rest] = text.split('\n')

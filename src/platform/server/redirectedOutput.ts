@@ -18,8 +18,7 @@ function streamsByTarget(isWanted: (stream: StandardStream) => boolean): Standar
     // A worker thread's streams have no descriptor.
     if (typeof stream.fd !== 'number' || !isWanted(stream)) continue
     const { dev, ino } = fstatSync(stream.fd, { bigint: true })
-    const id = `${dev}/${ino}`
-    targets.set(id, [...(targets.get(id) ?? []), stream])
+    targets.getOrInsert(`${dev}/${ino}`, []).push(stream)
   }
   return [...targets.values()]
 }

@@ -1,0 +1,43 @@
+/** What a room needs from the program that opens it. */
+import type { Registry } from '@prometheus-io/client'
+import type { HostControls } from '#classHost/runtime/classInit'
+import type { NodeStore } from '#node/ports'
+import type { AcceptWebSocket, RelayLimits } from '../http/relayGate.ts'
+import type { ServerNode } from '../node/serverNode.ts'
+import type { RoomOptions } from '../serverOptions.ts'
+import type { Reporter } from '../reporter.ts'
+import type { ShownAddress } from '../classroom/classService.ts'
+
+export interface RoomHost {
+  /** The `openNode` of this folder, which the host can load late, or a test's substitute. */
+  openNode: OpenNode
+  report: Reporter
+  /** The address that the class shows to its students. */
+  address: ShownAddress
+  /** The names under which the class is served over plain http. */
+  hostNames: readonly string[]
+  /** Returns the multiaddrs at which other machines reach the room's relay. */
+  publicRelays: () => string[]
+  /** The multiaddr at which the simulated students reach it. */
+  localRelay: string
+  relayLimits: RelayLimits
+  /** The host's own metrics, which `/metrics` lists before the room's. */
+  metrics: Registry
+}
+
+/** A running node and the handler for its relay's WebSockets. */
+export interface OpenedNode {
+  node: ServerNode
+  acceptWebSocket: AcceptWebSocket
+  /** Lets a class control the node. If omitted, the node cannot host a class. */
+  controls?: HostControls
+  /** Whether the node signs nothing until its operator has decided about a restore. */
+  isRestored?: boolean
+  /** Resolves if another copy of the data takes the room over while this node runs. */
+  abandoned?: Promise<void> | undefined
+  /** Call it once the node has stopped. It never rejects. */
+  afterStop?(): Promise<void>
+}
+
+/** Starts a node on this store. The node closes the store when it stops. */
+export type OpenNode = (store: NodeStore, options: RoomOptions, host: RoomHost) => Promise<OpenedNode>
