@@ -69,13 +69,19 @@ function watchProcess() {
   const listeners = () => process.eventNames().flatMap(name => process.listeners(name))
   const before = listeners()
   // The test's own `fetch` and the test runner have timers too.
-  const isOurs = (stack: string) => !/undici|node_modules\/@?vitest\/.*\n.*node_modules\/@?vitest/.test(stack)
+  const isOurs = (stack: string) => !/undici|node:timers.*\n.*node_modules.@?vitest/.test(stack)
   return () => ({
     threads: threads.filter(({ threadId }) => threadId !== -1).length,
     timers: [...timers].flatMap(([timer, stack]) => (!timer._destroyed && isOurs(stack) ? [stack] : [])),
     listeners: listeners().filter(listener => !before.includes(listener)),
     ports: process.getActiveResourcesInfo().filter(kind => kind === 'TCPServerWrap').length
   })
+}
+
+/** A thread takes a moment to exit, and a port to close. A timer must not be left to run out. */
+async function expectNothing(remains: ReturnType<typeof watchProcess>) {
+  expect(remains()).toMatchObject({ timers: [], listeners: [] })
+  await expect.poll(remains, POLL).toMatchObject({ threads: 0, ports: 0 })
 }
 
 it(
@@ -125,9 +131,7 @@ it(
     expect(second.reports).not.toContainEqual(warning)
 
     await Promise.all([again.close(), second.close()])
-    await expect
-      .poll(remains, { timeout: scaledTimeout(5000) })
-      .toEqual({ threads: 0, timers: [], listeners: [], ports: 0 })
+    await expectNothing(remains)
     for (const spy of printed) expect(spy).not.toHaveBeenCalled()
   }
 )
@@ -140,9 +144,7 @@ it(
     const folder = scratchFolder()
     vi.mocked(requireDataFiles).mockRejectedValueOnce(new Error('The disk has failed.'))
     await expect(open(folder)).rejects.toThrow('The disk has failed.')
-    await expect
-      .poll(remains, { timeout: scaledTimeout(5000) })
-      .toEqual({ threads: 0, timers: [], listeners: [], ports: 0 })
+    await expectNothing(remains)
     expect((await (await open(folder)).ask('/healthz')).status).toBe(200)
   }
 )

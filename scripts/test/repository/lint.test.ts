@@ -138,6 +138,15 @@ const pure = PURE.map(folder => ({
 for (const path of SYNCHRONOUS)
   addFile(path, ASYNC_CODE.join('\n').replace('g = async', 'h = async').replace('g = () =>', 'i = () =>'))
 for (const path of WITH_CLOCK) addFile(path, 'export const x = Date.now() + performance.now() + Math.random()')
+const hostAccessInRoom = [
+  'export const x = process.env.X',
+  'console.log(1)',
+  "export { createServer } from 'node:http'"
+].map(code => [
+  code,
+  addFile(`server/room/${nextFileName()}`, code),
+  addFile(`server/listener/${nextFileName()}`, code)
+])
 const floatingPromiseCode =
   'async function later() { return 1 }\nlater()\nconst raw = JSON.parse("1")\nexport const x: string = raw.x'
 addFile('src/core/forgotten.ts', floatingPromiseCode)
@@ -190,6 +199,12 @@ it('this file has an example violation for every rule that this project wrote or
 
 it.each(violations)('the lint rule %s reports its example violation', (rule, path) => {
   expect(reportedRules(path, [rule])).toContain(rule)
+})
+
+it.each(hostAccessInRoom)('the linter rejects `%s` in a room, but not in the listener', (_, inRoom, inListener) => {
+  const rules = [...PURITY_RULES, 'eslint/no-console']
+  expect(reportedRules(inRoom, rules)).toHaveLength(1)
+  expect(reportedRules(inListener, rules)).toEqual([])
 })
 
 describe.each(pure)('the linter, for deterministic code in $folder,', ({ hostAccess, unportable, node, language }) => {
