@@ -260,7 +260,7 @@ describe('FrontServer: limits and errors', () => {
     const { status, body } = await rawRequest('/throws')
     expect(status).toBe(500)
     expect(JSON.parse(body.toString())).toMatchObject({ code: 'internal' })
-    expect(log.mock.calls).toEqual([[expect.any(String), 'GET', '/throws', new Error('a bug')]])
+    expect(log.mock.calls).toEqual([['%s', 'GET /throws failed with an internal error:', new Error('a bug')]])
     expect((await rawRequest('/')).status).toBe(200)
   })
 

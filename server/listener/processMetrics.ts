@@ -6,11 +6,11 @@ let registry: Registry | undefined
 /** The monitors cannot be stopped, so they are started once, and in a registry that refers to no node. */
 export const processMetrics = (): Registry => (registry ??= createProcessMetrics())
 
-/** Creates the client's default metrics, without three sums that are gauges with a counter's suffix. */
+/** Creates the client's default metrics, without those whose names break Prometheus's conventions. */
 function createProcessMetrics(): Registry {
   const registry = new Registry()
   collectDefaultMetrics({ register: registry })
   for (const { name } of registry.getMetricsAsArray())
-    if (/^nodejs_active_\w+_total$/.test(name)) registry.removeSingleMetric(name)
+    if (/^nodejs_(active_\w+_total|eventloop_utilization_\w+)$/.test(name)) registry.removeSingleMetric(name)
   return registry
 }

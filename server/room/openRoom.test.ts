@@ -78,15 +78,15 @@ function watchProcess() {
   })
 }
 
-/** A thread takes a moment to exit, and a port to close. A timer must not be left to run out. */
+/** Threads and ports take a moment to end. Only libp2p may leave timeouts to run out, such as a handshake's. */
 async function expectNothing(remains: ReturnType<typeof watchProcess>) {
-  expect(remains()).toMatchObject({ timers: [], listeners: [] })
-  await expect.poll(remains, POLL).toMatchObject({ threads: 0, ports: 0 })
+  expect(remains().timers.filter(stack => !/node:timers.*\n.*node_modules.@?libp2p/.test(stack))).toEqual([])
+  await expect.poll(remains, POLL).toEqual({ threads: 0, timers: [], listeners: [], ports: 0 })
 }
 
 it(
   'runs two rooms in one process, opens one again, and leaves nothing behind',
-  { timeout: scaledTimeout(120_000) },
+  { tags: 'slow', timeout: scaledTimeout(120_000) },
   async () => {
     const printed = ['log', 'error'].map(level => vi.spyOn(console, level))
     onTestFinished(() => printed.forEach(spy => spy.mockRestore()))
