@@ -37,7 +37,11 @@ async function open(folder: string, ...flags: string[]) {
     metrics: new Registry()
   })
   opening.defer(room.close)
-  server.on('request', (request, response) => void room.answer(request, response, request.url.split('?')[0]))
+  server.on('request', (request, response) => {
+    // Node caches this header with a timer of its own.
+    response.sendDate = false
+    void room.answer(request, response, request.url)
+  })
   server.on('upgrade', room.upgrade)
   const resources = opening.move()
   const close = () => resources.disposeAsync()
