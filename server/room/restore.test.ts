@@ -107,7 +107,7 @@ it(
 
     const forced = await serve(options('second', '--re-anchor'))
     expect(output).toContain('vote again at heights 3 to 3')
-    await expect.poll(() => output, POLL).toContain('The chain continues')
+    await expect.poll(() => output, POLL).toContain('The room continues from this server’s blocks')
     expect(await (await forced.get('/healthz')).json()).toMatchObject({ paused: false })
   }
 )
