@@ -4,18 +4,31 @@ import { lastVoteHeight } from '../consensus/validatorSet.ts'
 import { EVIDENCE_WINDOW } from '../limits.ts'
 import { assert } from '../result.ts'
 import { AGENT_LEFT, DepositPayload, TransferPayload } from '../schema.ts'
+import type { Transaction } from '../schema.ts'
 import { reject } from './rule.ts'
-import type { PayloadOf, Rule } from './rule.ts'
+import type { PayloadOf, Rejection, Rule, TransactionContext } from './rule.ts'
+
+/**
+ * Checks a transfer, or a deposit, which has no recipient.
+ * @param state a light node has none, so it cannot tell whether the recipient is registered
+ */
+export function spendingRejection(
+  { sender, fee }: Transaction,
+  { amount, to }: { amount: bigint; to?: Uint8Array },
+  balance: bigint,
+  state?: TransactionContext['state']
+): Rejection | null {
+  if (amount === 0n) return reject('bad-amount', 'the amount must be greater than zero')
+  if (to && equalBytes(to, sender)) return reject('bad-recipient', 'sender and recipient are the same')
+  if (to && state?.agent(to) === null) return reject('bad-recipient', 'the recipient is not registered')
+  return balance < amount + fee ? reject('insufficient-balance') : null
+}
 
 export const transfer: Rule<PayloadOf<typeof TransferPayload>> = {
   payload: TransferPayload,
   check({ state }, transaction, payload, sender) {
     assert(sender !== null, 'the sender must be registered')
-    if (payload.amount === 0n) return reject('bad-amount', 'the amount must be greater than zero')
-    if (equalBytes(payload.to, transaction.sender)) return reject('bad-recipient', 'sender and recipient are the same')
-    if (state.agent(payload.to) === null) return reject('bad-recipient', 'the recipient is not registered')
-    if (sender.balance < payload.amount + transaction.fee) return reject('insufficient-balance')
-    return null
+    return spendingRejection(transaction, payload, sender.balance, state)
   },
   apply({ state }, transaction, payload) {
     const sender = state.agent(transaction.sender)
@@ -32,10 +45,9 @@ export const transfer: Rule<PayloadOf<typeof TransferPayload>> = {
  */
 export const deposit: Rule<PayloadOf<typeof DepositPayload>> = {
   payload: DepositPayload,
-  check(_context, transaction, { amount }, sender) {
+  check(_context, transaction, payload, sender) {
     assert(sender !== null, 'the sender must be registered')
-    if (amount === 0n) return reject('bad-amount', 'the amount must be greater than zero')
-    return sender.balance < amount + transaction.fee ? reject('insufficient-balance') : null
+    return spendingRejection(transaction, payload, sender.balance)
   },
   apply({ state, height }, transaction, { amount }) {
     const sender = state.agent(transaction.sender)

@@ -7,7 +7,7 @@ import { nextContext, transactionRules } from '#core/chain/execute'
 import { TX_HEARTBEAT } from '#core/transactions/dispatcher'
 import type { PeerContact } from '../network/peerContact.ts'
 import type { NodeContext } from '../base/nodeContext.ts'
-import { heartbeatLag } from '../transactions/ownTransactions.ts'
+import { heartbeatLag } from '../transactions/fullAccount.ts'
 
 export class HeadTracker {
   readonly context: NodeContext

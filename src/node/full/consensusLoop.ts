@@ -7,7 +7,7 @@ import type { BlockEvaluator } from '../voting/blockEvaluator.ts'
 import type { NodeContext } from '../base/nodeContext.ts'
 import type { Finality } from '../chain/finality.ts'
 import type { FallbackSigner } from '../voting/fallbackSigner.ts'
-import type { OwnTransactions } from '../transactions/ownTransactions.ts'
+import type { FullAccount } from '../transactions/fullAccount.ts'
 import type { Production } from '../production/production.ts'
 import type { ConsensusSigner } from '../voting/consensusSigner.ts'
 import type { OwnAbstention } from '../recovery/ownAbstention.ts'
@@ -24,7 +24,7 @@ interface Parts {
   fallbackSigner: Pick<FallbackSigner, 'store' | 'publish'>
   finality: Pick<Finality, 'storeCheckpoint'>
   production: Pick<Production, 'notarised'>
-  ownTransactions: Pick<OwnTransactions, 'memeAttached' | 'releaseAttached' | 'reportBlocks' | 'reportVotes'>
+  account: Pick<FullAccount, 'memeAttached' | 'releaseAttached' | 'reportBlocks' | 'reportVotes'>
   evaluator: Pick<BlockEvaluator, 'noteEquivocation'>
   abstention: Pick<OwnAbstention, 'recordEnd'>
   finalBlocks: Pick<FinalBlockHandler, 'takeFinalised'>
@@ -61,13 +61,13 @@ export class ConsensusLoop {
   }
 
   #perform(action: ConsensusAction, now: number): void {
-    const { context, consensusSigner, fallbackSigner, ownTransactions, evaluator } = this.#parts
+    const { context, consensusSigner, fallbackSigner, account, evaluator } = this.#parts
     if (context.isRestored && SIGNING_ACTIONS.has(action.do)) return
     switch (action.do) {
       case 'propose':
         // Where opinions count, a meme waits for the agent's own turn. A stand-in block is usually
         // ignored, and would spend the meme before any validator had weighed it.
-        if (action.turn.rank === 0 || context.rounds.family.tasteSlots === 0) ownTransactions.releaseAttached()
+        if (action.turn.rank === 0 || context.rounds.family.tasteSlots === 0) account.releaseAttached()
         return consensusSigner.propose(action.parent, action.turn, now)
       case 'store':
         return action.row.kind === 'fallback'
@@ -86,10 +86,10 @@ export class ConsensusLoop {
       }
       case 'evidence':
         evaluator.noteEquivocation(action.first.header.proposer)
-        return ownTransactions.reportBlocks(action.first, action.second)
+        return account.reportBlocks(action.first, action.second)
       case 'voteEvidence':
         evaluator.noteEquivocation(action.first.voter)
-        return ownTransactions.reportVotes(action.first, action.second)
+        return account.reportVotes(action.first, action.second)
       case 'restEnded':
         return this.#parts.abstention.recordEnd(action.abstention)
       case 'leaked':
@@ -97,7 +97,7 @@ export class ConsensusLoop {
       case 'finalised':
         if (action.certificate !== null) this.#measureDelay(action.entry.height, now)
         this.#parts.finalBlocks.takeFinalised(action, now)
-        if (ownTransactions.memeAttached && this.#isTurnUnlikely()) ownTransactions.releaseAttached()
+        if (account.memeAttached && this.#isTurnUnlikely()) account.releaseAttached()
     }
   }
 

@@ -10,7 +10,7 @@ import type { NodeContext } from '../base/nodeContext.ts'
 import type { Finality } from '../chain/finality.ts'
 import type { LightService } from '../lightServer/lightService.ts'
 import type { MempoolKeeper } from '../transactions/mempoolKeeper.ts'
-import type { OwnTransactions } from '../transactions/ownTransactions.ts'
+import type { FullAccount } from '../transactions/fullAccount.ts'
 import type { SnapshotManager } from '../storage/snapshotManager.ts'
 import type { FeedWriter } from '../sync/feedWriter.ts'
 import type { StateSync } from '../sync/stateSync.ts'
@@ -27,7 +27,7 @@ interface Parts {
   turns: Pick<TurnTracker, 'settle'>
   gossip: Pick<GossipHandler, 'takeTransaction'>
   keeper: Pick<MempoolKeeper, 'prune'>
-  ownTransactions: Pick<OwnTransactions, 'noteFinalised'>
+  account: Pick<FullAccount, 'noteFinalised'>
   evaluator: Pick<BlockEvaluator, 'forget'>
   intake: Pick<BlockIntake, 'forgetUpTo'>
   checkpoints: Pick<RecoveryCheckpoints, 'forget'>
@@ -41,7 +41,7 @@ export class FinalBlockHandler {
   }
 
   takeFinalised({ finals, stale, certificate }: Extract<ConsensusAction, { do: 'finalised' }>, now: number): void {
-    const { context, finality, snapshots, light, turns, gossip, ownTransactions, evaluator, intake } = this.#parts
+    const { context, finality, snapshots, light, turns, gossip, account, evaluator, intake } = this.#parts
     const { height } = context.tree.final
     if (context.clock.followsChain) context.followChain()
     const headers = light.note(finals, certificate)
@@ -51,7 +51,7 @@ export class FinalBlockHandler {
     for (const entry of stale)
       for (const transaction of entry.transactions ?? []) gossip.takeTransaction(transaction, now)
     this.#parts.keeper.prune(stale)
-    ownTransactions.noteFinalised(finals, now)
+    account.noteFinalised(finals, now)
     evaluator.forget(height)
     finality.commit(finals, stale, certificate, headers)
     intake.forgetUpTo(height)
@@ -65,7 +65,7 @@ export class FinalBlockHandler {
   adoptState(now: number): void {
     const fetched = this.#parts.stateSync.takeOutcome()
     if (fetched === null) return
-    const { context, finality, snapshots, light, gossip, ownTransactions, evaluator, intake, checkpoints } = this.#parts
+    const { context, finality, snapshots, light, gossip, account, evaluator, intake, checkpoints } = this.#parts
     const { entry, outcome, storedRoots: storedChunkRoots } = fetched
     const { certificate } = outcome.header
     const dropped = context.tree.reroot(entry)
@@ -81,7 +81,7 @@ export class FinalBlockHandler {
     // Pass no orphaned blocks, because the dropped blocks did not lose to another branch. Those
     // above the downloaded state will be fetched again.
     this.#parts.keeper.prune([])
-    ownTransactions.noteFinalised([], now)
+    account.noteFinalised([], now)
     snapshots.adopt(entry, outcome, storedChunkRoots, { stateHeaders, removeBlocks: finality.dropAll(dropped) }, now)
   }
 }

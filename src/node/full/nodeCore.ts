@@ -52,7 +52,7 @@ import type { Effect, Input, Intent } from '../base/messages.ts'
 import type { OpinionIndex } from '../voting/opinionIndex.ts'
 import type { TransactionJournal } from '../transactions/journal.ts'
 import { MempoolKeeper } from '../transactions/mempoolKeeper.ts'
-import { OwnTransactions, RESTORED } from '../transactions/ownTransactions.ts'
+import { FullAccount, RESTORED } from '../transactions/fullAccount.ts'
 import type { PeerBook } from '../base/peerBook.ts'
 import { pendingCheckpoint } from '../ports.ts'
 import type { Stored } from '../ports.ts'
@@ -106,7 +106,7 @@ export class NodeCore {
   /** Serves light nodes. */
   readonly light: LightService
   readonly keeper: Pick<MempoolKeeper, 'checkOnTip'>
-  readonly #ownTransactions: OwnTransactions
+  readonly #account: FullAccount
   readonly #consensusSigner: ConsensusSigner
   readonly #fallbackSigner: FallbackSigner
   readonly #abstention: OwnAbstention
@@ -186,8 +186,8 @@ export class NodeCore {
     this.light = new LightService(context, options.stateHeaders ?? [])
     const keeper = new MempoolKeeper(context)
     this.keeper = keeper
-    this.#ownTransactions = new OwnTransactions(context, keeper, stored?.journal, options.isTab)
-    const shares = new ShareSubmitter(context, this.#ownTransactions, this.#proofs)
+    this.#account = new FullAccount(context, keeper, stored?.journal, options.isTab)
+    const shares = new ShareSubmitter(context, this.#account, this.#proofs)
     this.#intake = new BlockIntake(context, this.#checkpoints, options.limits?.orphans)
     this.#stateSync = new StateSync(context, options.role === 'archive')
     this.#catchUp = new CatchUp(context, this.#contact, this.#intake, this.#checkpoints, this.#stateSync)
@@ -240,7 +240,7 @@ export class NodeCore {
       feedWriter: context.isRelay && genesis.committeeSize > 0 ? new FeedWriter(context) : null,
       intake: this.#intake,
       light: this.light,
-      ownTransactions: this.#ownTransactions,
+      account: this.#account,
       policy: this.#policy,
       presenceFilter: this.#presenceFilter,
       production: this.production,
@@ -306,12 +306,12 @@ export class NodeCore {
 
   /** The transactions that this node has accepted from its user, and their outcomes. */
   get journal(): Readonly<Pick<TransactionJournal, 'entries' | 'find' | 'isByAgent' | 'receiptOf' | 'scriptSpent'>> {
-    return this.#ownTransactions.journal
+    return this.#account.journal
   }
 
   /** Signs for the library's outbox, which stores a transaction before this node sends it. */
-  get ownSigner(): Pick<OwnTransactions, 'journal' | 'knowsAccount' | 'presign'> {
-    return this.#ownTransactions
+  get ownSigner(): Pick<FullAccount, 'journal' | 'knowsAccount' | 'presign'> {
+    return this.#account
   }
 
   get peers(): PeerBook {
@@ -412,11 +412,11 @@ export class NodeCore {
 
   /** Whether a meme transaction is being held back for inclusion in this node's own next block. */
   get memeAttached(): boolean {
-    return this.#ownTransactions.memeAttached
+    return this.#account.memeAttached
   }
 
   get leaving(): boolean {
-    return this.#ownTransactions.leaving
+    return this.#account.leaving
   }
 
   /** The height that must be final before this node joins the validators, or null (R6). */
@@ -506,7 +506,7 @@ export class NodeCore {
     this.#dispatch(input, now)
     this.#turns.observe(now)
     this.#settle(now)
-    this.#ownTransactions.journal.emitEffects(this.#context)
+    this.#account.journal.emitEffects(this.#context)
     return this.#context.takeEffects()
   }
 
@@ -561,9 +561,9 @@ export class NodeCore {
       case 'chunksKept':
         return this.#stateSync.noteStoredRoots(input.roots)
       case 'adopt':
-        return this.#ownTransactions.adopt(input.transactions, now)
+        return this.#account.adopt(input.transactions, now)
       case 'reserveNonce':
-        this.#ownTransactions.isNonceReserved = input.isReserved
+        this.#account.isNonceReserved = input.isReserved
         context.upkeepAt = 0
         return
       case 'submit':
@@ -575,10 +575,10 @@ export class NodeCore {
           result: this.#submit(input.intent, now, input.byAgent)
         })
       case 'scriptSpent':
-        this.#ownTransactions.journal.scriptSpent = input.total
+        this.#account.journal.scriptSpent = input.total
         return
       case 'finalBlock':
-        return this.#ownTransactions.journal.takeSkippedBlock(input.block)
+        return this.#account.journal.takeSkippedBlock(input.block)
       case 'configure':
         this.production.configure(input.config)
         context.mempool.resize(this.production.mempoolCapacity)
@@ -614,13 +614,13 @@ export class NodeCore {
     this.#contact.takeLinks(peers, now)
     this.#policy.takeLinks(feeding)
     this.#newcomers.noteLinks(peers)
-    this.#ownTransactions.resubmitSoon()
+    this.#account.resendSoon()
   }
 
   #submit(intent: Exclude<Intent, { kind: 'reanchor' }>, now: number, byAgent?: boolean): Result<{ id: string }> {
     if (intent.kind === 'leave' && this.#context.features.recovery) this.#abstention.leave()
     if (intent.kind === 'heartbeat' || intent.kind === 'register') this.#abstention.isLeaving = false
-    return this.#ownTransactions.submit(intent, now, byAgent)
+    return this.#account.submit(intent, now, byAgent)
   }
 
   #forceRestart(id: number, now: number): void {
@@ -677,7 +677,7 @@ export class NodeCore {
     this.#consensusSigner.publishDeferredVotes()
     this.#gossip.publishOpinions()
     this.#headTracker.follow(now)
-    this.#ownTransactions.follow(now)
+    this.#account.follow(now)
     this.#checkpoints.renew()
     this.#turns.emitNextTurn(now)
     this.#upkeep.run(now, wakeAt)

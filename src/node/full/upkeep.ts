@@ -8,7 +8,7 @@ import type { PeerContact } from '../network/peerContact.ts'
 import type { ProposalAnnouncer } from '../network/proposalAnnouncer.ts'
 import type { NodeContext } from '../base/nodeContext.ts'
 import { maintainMembership } from '../production/maintainMembership.ts'
-import type { OwnTransactions } from '../transactions/ownTransactions.ts'
+import type { FullAccount } from '../transactions/fullAccount.ts'
 import { upgradeRules } from '../production/upgradeRules.ts'
 import type { RecoveryCoordinator } from '../recovery/coordinator.ts'
 import type { OwnAbstention } from '../recovery/ownAbstention.ts'
@@ -23,7 +23,7 @@ interface Parts {
   name: string | null
   /** Whether the node upgrades a network that an earlier release created. */
   renewsRules: boolean
-  ownTransactions: OwnTransactions
+  account: FullAccount
   shares: Pick<ShareSubmitter, 'follow'>
   catchUp: Pick<CatchUp, 'fetchBodies' | 'synchronise' | 'resetTimers'>
   policy: Pick<FollowPolicy, 'decide'>
@@ -54,11 +54,11 @@ export class Upkeep {
 
   /** Must be called when room time has stepped back. */
   resetTimers(): void {
-    const { context, ownTransactions, catchUp, contact } = this.#parts
+    const { context, account, catchUp, contact } = this.#parts
     contact.resetTimers(context.now)
     catchUp.resetTimers()
     this.#parts.feedReader.resetTimers()
-    ownTransactions.resubmitSoon()
+    account.resendSoon()
   }
 
   /** Runs the recovery logic, which sees every input, and notes when it must run next. */
@@ -81,12 +81,12 @@ export class Upkeep {
    * @param rulesAt when the consensus rules next need to run
    */
   run(now: number, rulesAt: number): void {
-    const { context, name, renewsRules, ownTransactions, shares, catchUp, stateSync } = this.#parts
+    const { context, name, renewsRules, account, shares, catchUp, stateSync } = this.#parts
     const { announcer, contact, checkpoints, snapshots, turns, policy, feedReader, feedWriter } = this.#parts
-    if (!ownTransactions.isNonceReserved) {
-      if (name !== null) maintainMembership(context, ownTransactions, name, now)
+    if (!account.isNonceReserved) {
+      if (name !== null) maintainMembership(context, account, name, now)
       shares.follow(now)
-      if (renewsRules) upgradeRules(context, ownTransactions, now)
+      if (renewsRules) upgradeRules(context, account, now)
     }
     const fetchAt = catchUp.fetchBodies(now)
     const syncAt = stateSync.tick(now)
@@ -98,7 +98,7 @@ export class Upkeep {
       announcer.announceDue(now),
       contact.retryHellos(now),
       context.isFollowing ? feedReader.poll(now) : contact.pollRounds(now),
-      ownTransactions.resubmit(now, context.isFollowing ? null : checkpoints.published),
+      account.resend(now, context.isFollowing ? null : checkpoints.published),
       context.isFollowing ? Infinity : contact.publishPresence(now),
       feedWriter?.sendCheckpoint(checkpoints.published, now) ?? Infinity
     )

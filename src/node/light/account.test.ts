@@ -270,7 +270,7 @@ describe('a light node that adopts signed transactions', () => {
     account.adopt([payment, { transaction: action, submittedAt: 0, outcome: null }], 0)
 
     account.notePost(idOf(action), { height: 99, blockHash: '00', index: 1 })
-    expect(account.provedNonce).toBe(3)
+    expect(account.nonce).toBe(3)
     account.maintain(0)
     expect(account.waiting.map(({ nonce }) => nonce)).toEqual([1])
   })

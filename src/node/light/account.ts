@@ -1,6 +1,7 @@
 /**
- * Tracks a light node's own account: its latest proved record, its pending transactions and its
- * membership. Requested transactions have the same life cycle as on a full node (see journal.ts).
+ * Tracks a light node's own account: its latest proved record and its membership.
+ * It has no state, so it judges its pending transactions (see pendingTransactions.ts) by
+ * proofs and by what peers report.
  */
 import { postIn } from '#core/channels/batches'
 import type { ProvedChannel } from '#core/channels/channelProof'
@@ -13,8 +14,8 @@ import { fail, ok } from '#core/result'
 import type { Failure, Result } from '#core/result'
 import { AGENT_ACTIVE, AGENT_PENALISED, ProfilePayload } from '#core/schema'
 import type { AgentRecord, Transaction } from '#core/schema'
-import { signTransaction } from '#core/crypto/signing'
 import { PERSONALITY_CUSTOM } from '#core/opinions/personalities'
+import { spendingRejection } from '#core/transactions/balances'
 import { hasLightMark, LIGHT_TRAITS_HASH } from '#core/transactions/lightMark'
 import { signLightRegistration, signMarkedRegistration } from '#core/transactions/lightRegistration'
 import { featuresOf } from '#core/state/version'
@@ -24,19 +25,19 @@ import { payloadOf, TX_HEARTBEAT, TX_LEAVE, TX_PRODUCER, TX_PROFILE } from '#cor
 import type { AdoptedTransaction, Intent } from '../base/messages.ts'
 import { ACCOUNT_UNPROVED } from '../base/accountUnproved.ts'
 import type { PeerId } from '../ports.ts'
-import { TransactionJournal } from '../transactions/journal.ts'
+import type { TransactionJournal } from '../transactions/journal.ts'
 import { fillerFor } from '../transactions/payloads.ts'
 import type { ComposedIntent } from '../transactions/payloads.ts'
+import { PendingTransactions, RESEND_INTERVALS } from '../transactions/pendingTransactions.ts'
+import type { AccountView, Delivery } from '../transactions/pendingTransactions.ts'
 import type { LightContext } from './lightContext.ts'
 import { RejectionWatch } from './rejectionWatch.ts'
 
-/** Pending transactions are resubmitted to a peer after this many block intervals. */
-const RESUBMIT_INTERVALS = 2
 /**
  * A follower's transactions go straight to a server and are rarely lost. It waits twice as long before
- * each resubmission, up to this many doublings.
+ * each resend, up to this many doublings.
  */
-const MAX_RESUBMIT_DOUBLINGS = 4
+const MAX_RESEND_DOUBLINGS = 4
 
 const NEEDS_FULL_NODE = fail('light', 'a light node cannot propose blocks or vote')
 /** The final blocks after which a light node asks why its next transaction is in none. Most need fewer. */
@@ -66,16 +67,20 @@ const MARK_AS_LIGHT: ComposedIntent = {
 
 const isFiller = ({ kind }: Transaction): boolean => kind === TX_PRODUCER
 
+const spendingIn = (transaction: Transaction) => payloadOf(transaction, 'transfer') ?? payloadOf(transaction, 'deposit')
+
 /** Returns the total that a transaction debits from its sender. */
 const costOf = (transaction: Transaction): bigint =>
-  transaction.fee + (payloadOf(transaction, 'transfer')?.amount ?? 0n)
+  transaction.fee + ((spendingIn(transaction) ?? payloadOf(transaction, 'social'))?.amount ?? 0n)
 
-function paysItself(transaction: Transaction): boolean {
-  const transfer = payloadOf(transaction, 'transfer')
-  return transfer !== null && equalBytes(transfer.to, transaction.sender)
+/** Applies the chain's checks that need only the sender's balance. The chain checks the fee before all else. */
+function balanceRejection(transaction: Transaction, balance: bigint): Failure | null {
+  const spending = spendingIn(transaction)
+  if (spending !== null && balance >= transaction.fee) return spendingRejection(transaction, spending, balance)
+  return balance < costOf(transaction) ? fail('insufficient-balance') : null
 }
 
-export class Account {
+export class Account implements AccountView, Delivery {
   readonly context: LightContext
   readonly name: string | null
   /**
@@ -85,6 +90,7 @@ export class Account {
   known: { record: AgentRecord | null; height: number } | null = null
   /** The agent's position in the registry, once a proof has shown it. */
   position: number | null = null
+  readonly #pending: PendingTransactions
   readonly journal: TransactionJournal
   /** The latest proofs of the channels that the node reads, by id in hex, with the room's time then. */
   readonly #channels = new GenerationMap<string, { proved: ProvedChannel; timeMs: number }>(MAX_CHANNELS)
@@ -93,10 +99,9 @@ export class Account {
   /** Another node with this key has signed the nonces below this one, so a gap there is not filled at once. */
   #signedElsewhereBelow = 0
   /** The pending transactions that the node sends by itself: its registration, its mark, a leave or a filler. */
-  #routine: Transaction[] = []
-  #resubmitAt = 0
-  /** The resubmissions since a transaction was last published. */
-  #resubmissions = 0
+  pooled: Transaction[] = []
+  /** The resends since a transaction was last published. */
+  #resends = 0
   #intervalMs: number
   /** The latest final height at which no transaction was pending. */
   #nothingPendingAt = 0
@@ -118,9 +123,10 @@ export class Account {
     this.#intervalMs = context.genesis.config.blockIntervalMs
     this.#rejections = new RejectionWatch(context, {
       onRejected: (transaction, reason) => this.#cancel(transaction, reason),
-      onValidAgain: () => this.resubmitSoon()
+      onValidAgain: () => this.resendSoon()
     })
-    const journal = (this.journal = new TransactionJournal(context.signer.publicKey, storedJournal))
+    this.#pending = new PendingTransactions(context.network.networkId, context.signer, this, storedJournal)
+    const journal = (this.journal = this.#pending.journal)
     if (journal.held !== undefined) journal.discard(journal.held, NEEDS_FULL_NODE)
     for (const entry of journal.inFlight)
       if (entry.transaction.kind === TX_HEARTBEAT) journal.cancel(entry, NEEDS_FULL_NODE)
@@ -131,16 +137,13 @@ export class Account {
   }
 
   /** The lowest nonce that the final chain may not have used. */
-  get provedNonce(): number {
+  get nonce(): number {
     return Math.max(this.known?.record?.nonce ?? 0, this.#postedBelow)
   }
 
   /** The transactions that this node wants in a block, in nonce order. */
   get waiting(): Transaction[] {
-    const requested = this.journal.inFlight.flatMap(({ transaction, cancelled }) =>
-      cancelled === null && !this.#routine.some(({ nonce }) => nonce === transaction.nonce) ? [transaction] : []
-    )
-    return [...this.#routine, ...requested].sort((a, b) => a.nonce - b.nonce)
+    return this.#pending.waiting
   }
 
   /**
@@ -151,16 +154,16 @@ export class Account {
     const before = this.known
     if (height < (before?.height ?? 0)) return
     this.known = { record, height }
-    this.journal.noteFinalRecord(record, height)
+    this.#pending.settle()
     // A registration and its leave stay pending, because they are valid only as signed.
     if (record === null) return
-    this.#routine = this.#routine.filter(({ nonce }) => nonce >= record.nonce)
+    this.pooled = this.pooled.filter(({ nonce }) => nonce >= record.nonce)
     const hasMoved = record.nonce !== before?.record?.nonce
     // A mempool refuses a filler while it holds the original, which it drops only once that is next in turn.
-    if (hasMoved && this.#routine.some(isFiller)) this.resubmitSoon()
+    if (hasMoved && this.pooled.some(isFiller)) this.resendSoon()
     const newBlocks = height - Math.max(before?.height ?? 0, this.#nothingPendingAt)
     if (hasMoved || this.waiting.length === 0) this.#idleBlocks = this.#heldBlocks = 0
-    else if (newBlocks > 0) this.#noteIdleBlocks(record.nonce, height, newBlocks)
+    else if (newBlocks > 0) this.#noteIdleBlocks(record, height, newBlocks)
   }
 
   /** A follower's latest proof can be much older than its transaction, so the wait is counted from this height. */
@@ -169,27 +172,28 @@ export class Account {
   }
 
   /** A block that passes while no peer has the transaction says nothing about its validity. */
-  #noteIdleBlocks(nonce: number, height: number, newBlocks: number): void {
+  #noteIdleBlocks(record: AgentRecord, height: number, newBlocks: number): void {
     const wasOutage = newBlocks > HELD_BLOCKS
     const blocks = wasOutage ? 1 : newBlocks
-    if (this.#confirmed.nonce >= nonce) {
+    if (this.#confirmed.nonce >= record.nonce) {
       const held = Math.min(blocks, this.#confirmed.blocksLeft)
       this.#confirmed.blocksLeft -= held
       this.#heldBlocks += held
     }
-    const isResubmissionDue = (this.#idleBlocks % HELD_BLOCKS) + blocks >= HELD_BLOCKS
-    if (isResubmissionDue) this.#resubmitAt = 0
+    const isResendDue = (this.#idleBlocks % HELD_BLOCKS) + blocks >= HELD_BLOCKS
+    if (isResendDue) this.#pending.resendSoon()
     this.#idleBlocks += blocks
     if (this.#idleBlocks >= HELD_BLOCKS) this.#signedElsewhereBelow = 0
-    if (this.#idleBlocks > CANCEL_AFTER_BLOCKS && this.#heldBlocks >= MIN_HELD_BLOCKS) this.#giveUp(nonce)
+    if (this.#idleBlocks > CANCEL_AFTER_BLOCKS && this.#heldBlocks >= MIN_HELD_BLOCKS) this.#giveUp(record)
     else if (this.#idleBlocks >= STUCK_AFTER_BLOCKS) this.#rejections.noteStuck(this.waiting, height)
   }
 
-  #giveUp(nonce: number): void {
+  #giveUp({ nonce, balance }: AgentRecord): void {
     this.#idleBlocks = this.#heldBlocks = 0
-    this.#routine = this.#routine.filter(transaction => transaction.nonce !== nonce)
+    this.pooled = this.pooled.filter(transaction => transaction.nonce !== nonce)
     const entry = this.journal.inFlight.find(({ transaction }) => transaction.nonce === nonce)
-    if (entry !== undefined) this.#cancel(entry.transaction, fail('not-included'))
+    if (entry === undefined) return
+    this.#cancel(entry.transaction, balanceRejection(entry.transaction, balance) ?? fail('not-included'))
   }
 
   #cancel(transaction: Transaction, reason: Failure): void {
@@ -220,52 +224,43 @@ export class Account {
   // ----------------------------------------------------------------------------- new transactions
 
   submit(intent: Intent, now: number): Result<{ id: string }> {
-    const signed = this.#signRequest(intent, now)
-    return signed.ok
-      ? ok({ id: this.journal.add(signed.value, { submittedAt: now, byAgent: false, isHeld: false }) })
-      : signed
-  }
-
-  #signRequest(intent: Intent, now: number): Result<Transaction> {
+    const about = { submittedAt: now, byAgent: false, isHeld: false }
     if (intent.kind === 'register') {
       const isNew = this.known?.record == null && this.waiting.length === 0
-      return isNew ? this.#register(intent.name, now) : fail('already-registered')
+      const signed = isNew ? this.#register(intent.name, now) : fail('already-registered')
+      return signed.ok ? ok({ id: this.journal.add(signed.value, about) }) : signed
     }
-    const signed = this.presign(intent, [], 0)
-    if (signed.ok) this.#publish(signed.value, now)
-    return signed
+    const composed = this.#compose(intent)
+    return composed.ok ? this.#pending.submit(composed.value, now, about) : composed
   }
 
-  /**
-   * Checks and signs a transaction. Nothing is sent or recorded.
-   * @param unsent the transactions that were signed before it, and have not been adopted yet
-   */
   presign(intent: Intent, unsent: readonly Transaction[], lowestNonce: number): Result<Transaction> {
-    const record = this.known?.record ?? null
-    if (intent.kind === 'leave' && record?.status !== AGENT_ACTIVE) return fail('not-active')
-    const composed = intent.kind === 'leave' ? LEAVE : intent
-    if (composed.kind !== 'compose') return NEEDS_FULL_NODE
+    const composed = this.#compose(intent)
+    return composed.ok ? this.#pending.presign(composed.value, unsent, lowestNonce) : composed
+  }
+
+  #compose(intent: Intent): Result<ComposedIntent> {
+    if (intent.kind === 'leave') return this.known?.record?.status === AGENT_ACTIVE ? ok(LEAVE) : fail('not-active')
+    return intent.kind === 'compose' ? ok(intent) : NEEDS_FULL_NODE
+  }
+
+  adopt(adopted: readonly AdoptedTransaction[], now: number): void {
+    let next = Math.max(this.nonce, this.journal.nextNonce)
+    for (const { transaction } of adopted) {
+      if (transaction.nonce > next) this.#signedElsewhereBelow = transaction.nonce
+      next = Math.max(next, transaction.nonce + 1)
+    }
+    this.#pending.adopt(adopted, now)
+  }
+
+  check(transaction: Transaction, earlier: readonly Transaction[]): Failure | null {
     if (this.known === null) return ACCOUNT_UNPROVED
+    const { record } = this.known
     if (record === null) return fail('unknown-sender')
     if (record.status === AGENT_PENALISED) return fail('penalised')
-    if (this.journal.isFull) return fail('mempool-sender-full')
-    const transaction = this.#sign(composed, Math.max(record.nonce, this.journal.nextNonce, lowestNonce))
-    if (paysItself(transaction)) return fail('bad-recipient')
-    const cost = [...this.waiting, ...unsent, transaction].reduce((sum, each) => sum + costOf(each), 0n)
-    const refusal = record.balance < cost ? fail('insufficient-balance') : this.#checkPost(transaction)
-    return refusal ?? ok(transaction)
-  }
-
-  /** Takes over transactions that `presign` has returned, here or on another node with this key. */
-  adopt(adopted: readonly AdoptedTransaction[], now: number): void {
-    for (const each of adopted) {
-      const { nonce } = each.transaction
-      const followsGap = nonce > Math.max(this.provedNonce, this.journal.nextNonce)
-      if (followsGap) this.#signedElsewhereBelow = nonce
-      const isNew = this.journal.adopt(each)
-      if (isNew && nonce >= this.provedNonce) this.#publish(each.transaction, now)
-    }
-    if (this.known !== null) this.journal.noteFinalRecord(this.known.record, this.known.height)
+    let { balance } = record
+    for (const each of earlier) if (balanceRejection(each, balance) === null) balance -= costOf(each)
+    return balanceRejection(transaction, balance) ?? this.#checkPost(transaction)
   }
 
   /** Refuses a message that the latest proof of its channel rules out. The chain would ignore it in silence. */
@@ -292,29 +287,9 @@ export class Account {
     return ok(transactions[0]!)
   }
 
-  #sign({ transaction: kind, fee = 0n, payload, noise }: ComposedIntent, nonce: number): Transaction {
-    const { network, signer } = this.context
-    return signTransaction(network.networkId, { kind, sender: signer.publicKey, nonce, fee, payload }, signer, noise)
-  }
-
   #sendRoutine(transaction: Transaction, now: number): void {
-    this.#routine.push(transaction)
-    this.#publish(transaction, now)
-  }
-
-  #publish(transaction: Transaction, now: number): void {
-    this.journal.noteSent(transaction)
-    this.context.publish('tx', 'transaction', transaction)
-    this.#resubmissions = 0
-    const due = this.context.isFollowing ? now + this.#resubmitDelayMs() : now
-    this.#resubmitAt = this.#resubmitAt < now ? due : Math.min(this.#resubmitAt, due)
-  }
-
-  #resubmitDelayMs(): number {
-    const delay = RESUBMIT_INTERVALS * this.#intervalMs
-    if (!this.context.isFollowing) return delay
-    const longer = delay * (1 << Math.min(this.#resubmissions + 1, MAX_RESUBMIT_DOUBLINGS))
-    return longer + this.context.jitter(longer >> 1)
+    this.pooled.push(transaction)
+    this.#pending.send(transaction, now)
   }
 
   /**
@@ -326,7 +301,7 @@ export class Account {
   maintain(now: number): void {
     if (this.known === null) return
     const { record } = this.known
-    if (this.name !== null && this.#routine.length === 0) this.#maintainMembership(this.name, record, now)
+    if (this.name !== null && this.pooled.length === 0) this.#maintainMembership(this.name, record, now)
     if (record !== null) this.#signFillers(record)
   }
 
@@ -337,14 +312,7 @@ export class Account {
     if (this.waiting.some(({ kind }) => kind === TX_LEAVE)) return
     // Only an active agent can change its profile, so the mark must precede the leave.
     for (const intent of hasLightMark(record) ? [LEAVE] : [MARK_AS_LIGHT, LEAVE])
-      this.#sendRoutine(this.#sign(intent, this.#firstFreeNonce()), now)
-  }
-
-  #firstFreeNonce(): number {
-    const { waiting } = this
-    let nonce = this.provedNonce
-    while (waiting.some(transaction => transaction.nonce === nonce)) nonce++
-    return nonce
+      this.#sendRoutine(this.#pending.sign(intent), now)
   }
 
   /**
@@ -354,14 +322,14 @@ export class Account {
   #signFillers(record: AgentRecord): void {
     let { producer } = record
     for (const nonce of this.#noncesToFill()) {
-      const sent = this.#routine.find(transaction => transaction.nonce === nonce)
+      const sent = this.pooled.find(transaction => transaction.nonce === nonce)
       if (sent !== undefined && !isFiller(sent)) continue
       const filler = fillerFor({ producer })
       producer = 1 - producer
       if (sent !== undefined && equalBytes(sent.payload, filler.payload)) continue
-      this.#routine = [...this.#routine.filter(transaction => transaction !== sent), this.#sign(filler, nonce)]
+      this.pooled = [...this.pooled.filter(transaction => transaction !== sent), this.#pending.sign(filler, nonce)]
       // Gossip spreads a message once, and mempools may still refuse this one. The peer that accepts it gossips it.
-      this.resubmitSoon()
+      this.resendSoon()
     }
   }
 
@@ -369,8 +337,8 @@ export class Account {
   #noncesToFill(): number[] {
     const { inFlight } = this.journal
     const cancelled = inFlight.filter(entry => entry.cancelled !== null).map(({ transaction }) => transaction)
-    const nonces = new Set([...this.#routine.filter(isFiller), ...cancelled].map(({ nonce }) => nonce))
-    const next = this.provedNonce
+    const nonces = new Set([...this.pooled.filter(isFiller), ...cancelled].map(({ nonce }) => nonce))
+    const next = this.nonce
     // A channel can show a nonce as used before a proof does. An entry below it is in flight, but is not blocked.
     const firstBlocked = inFlight.find(({ transaction }) => transaction.nonce >= next)
     const hasGap = firstBlocked !== undefined && firstBlocked.transaction.nonce > next
@@ -378,27 +346,44 @@ export class Account {
     return [...nonces].sort((a, b) => a - b)
   }
 
-  resubmitSoon(): void {
-    this.#resubmitAt = this.#resubmissions = 0
+  // ------------------------------------------------------------------------------------- delivery
+
+  publish(transaction: Transaction): null {
+    this.context.publish('tx', 'transaction', transaction)
+    this.#resends = 0
+    return null
   }
 
-  /**
-   * Periodically sends the pending transactions directly to a peer, because gossip alone may lose
-   * them.
-   * @returns the local time at which to call again
-   */
-  resubmit(now: number, intervalMs: number): number {
-    const { waiting } = this
+  resendTime(now: number, planned: number): number {
+    const due = this.context.isFollowing ? now + this.#resendDelayMs() : now
+    return planned < now ? due : Math.min(planned, due)
+  }
+
+  #resendDelayMs(): number {
+    const delay = RESEND_INTERVALS * this.#intervalMs
+    if (!this.context.isFollowing) return delay
+    const longer = delay * (1 << Math.min(this.#resends + 1, MAX_RESEND_DOUBLINGS))
+    return longer + this.context.jitter(longer >> 1)
+  }
+
+  resendSoon(): void {
+    this.#resends = 0
+    this.#pending.resendSoon()
+  }
+
+  /** @returns the local time at which to call again */
+  resend(now: number, intervalMs: number): number {
     this.#intervalMs = intervalMs
-    if (waiting.length === 0) return Infinity
-    if (now < this.#resubmitAt) return this.#resubmitAt
-    // Without a peer the resubmission stays due, and the input that brings one leads here again.
+    return this.#pending.resend(this.waiting, now)
+  }
+
+  deliver(backlog: Transaction[]): number | null {
     const peer = this.context.nextFullPeer()
-    if (peer === null) return Infinity
-    this.#resubmissions++
-    this.#resubmitAt = now + this.#resubmitDelayMs()
-    this.#submitTo(peer, waiting)
-    return this.#resubmitAt
+    // Without a peer the resend stays due, and the input that brings one leads here again.
+    if (peer === null) return null
+    this.#resends++
+    this.#submitTo(peer, backlog)
+    return this.#resendDelayMs()
   }
 
   /** Sends a backlog in several requests, each once the peer has confirmed the one before. */

@@ -238,7 +238,7 @@ export class LightCore {
   #resetTimers(): void {
     this.#polls.at = 0
     this.#own.dueAt = Infinity
-    this.account.resubmitSoon()
+    this.account.resendSoon()
   }
 
   #takeUpdate({ from, message }: Extract<LightInput, { type: 'feed' }>, now: number): void {
@@ -269,7 +269,7 @@ export class LightCore {
       case 'links':
         for (const peer of this.peers.replaceLinks(input.peers)) this.#greet(peer)
         // What a follower published without a link is lost.
-        if (!context.isFollowing && input.feeding !== undefined) this.account.resubmitSoon()
+        if (!context.isFollowing && input.feeding !== undefined) this.account.resendSoon()
         context.isFollowing = input.feeding !== undefined
         return this.#polls.pollWithin(now, 0)
       case 'show':
@@ -385,10 +385,10 @@ export class LightCore {
     this.account.noteFinalHeight(this.tip.height)
     this.account.maintain(now)
     this.#serveJournal()
-    const resubmitAt = this.account.resubmit(now, this.config.blockIntervalMs)
+    const resendAt = this.account.resend(now, this.config.blockIntervalMs)
     const hasWaiting = this.#lookups.dispatch(now, isIdle && this.trust.isBootstrapped)
     // A reply ends any wait for a header, and the stall detector needs an input in each block interval.
-    const times = [mayAsk ? this.#polls.at : Infinity, isRefreshing ? this.#own.dueAt : Infinity, resubmitAt]
+    const times = [mayAsk ? this.#polls.at : Infinity, isRefreshing ? this.#own.dueAt : Infinity, resendAt]
     const at = Math.min(...times.filter(time => time > now), now + (hasWaiting ? RETRY_MS : intervalMs))
     this.#context.effect({ type: 'wake', at })
   }

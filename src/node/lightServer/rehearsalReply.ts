@@ -5,7 +5,8 @@ import { TX_REGISTER } from '#core/transactions/dispatcher'
 import type { RehearsalReply } from '#core/transactions/rehearsalSchema'
 import type { NodeContext } from '../base/nodeContext.ts'
 import { agentsNamedIn } from '../storage/blockSubjects.ts'
-import { byNonce, Rehearsal } from '../transactions/rehearsal.ts'
+import { byNonce } from '../transactions/pendingTransactions.ts'
+import { Rehearsal } from '../transactions/rehearsal.ts'
 
 type Chain = Pick<NodeContext, 'mempool' | 'rules' | 'tip' | 'tree'>
 

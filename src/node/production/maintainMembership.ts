@@ -14,8 +14,8 @@ import { AGENT_ACTIVE, AGENT_INVITED, AGENT_LEFT, ProfilePayload } from '#core/s
 import { TX_HEARTBEAT, TX_LEAVE, TX_PLOT, TX_PRODUCER, TX_PROFILE, TX_REGISTER } from '#core/transactions/dispatcher'
 import { hasLightMark } from '#core/transactions/lightMark'
 import type { NodeContext } from '../base/nodeContext.ts'
-import type { OwnTransactions } from '../transactions/ownTransactions.ts'
-import { byNonce } from '../transactions/rehearsal.ts'
+import type { FullAccount } from '../transactions/fullAccount.ts'
+import { byNonce } from '../transactions/pendingTransactions.ts'
 import { leafFunctionFor, PAGE_FUNCTION } from '#core/plots/leafFunctions'
 
 /** The transaction kind for each membership action. */
@@ -29,7 +29,7 @@ export const usesProofOfSpace = ({ rounds, genesis }: Pick<NodeContext, 'rounds'
   rounds.family.name === 'spacetime' || genesis.membership === MEMBERSHIP_SPACE
 
 /** Sends a leave for an agent that has stepped aside, unless its pending transactions already end in one. */
-function suspendMembership(context: NodeContext, own: OwnTransactions, now: number): void {
+function suspendMembership(context: NodeContext, own: FullAccount, now: number): void {
   const { mempool, publicKey, tip } = context
   const state = tip.state!
   const record = state.agent(publicKey)
@@ -51,7 +51,7 @@ function suspendMembership(context: NodeContext, own: OwnTransactions, now: numb
  * has work to do, so expensive values are computed lazily.
  * @param name the name under which to register
  */
-export function maintainMembership(context: NodeContext, own: OwnTransactions, name: string, now: number): void {
+export function maintainMembership(context: NodeContext, own: FullAccount, name: string, now: number): void {
   if (context.isAside) return suspendMembership(context, own, now)
   const record = context.agent(context.publicKey)
   const { genesis, head } = context

@@ -11,7 +11,7 @@ import { AGENT_ACTIVE } from '#core/schema'
 import { ledgerOf } from '#core/state/provedSpace'
 import type { NodeContext } from '../base/nodeContext.ts'
 import { usesProofOfSpace } from './maintainMembership.ts'
-import type { OwnTransactions } from '../transactions/ownTransactions.ts'
+import type { FullAccount } from '../transactions/fullAccount.ts'
 
 /**
  * A transaction that submits shares identifies its branch by this many bytes of the branch's random
@@ -21,7 +21,7 @@ const SEED_BYTES = 8
 
 export class ShareSubmitter {
   readonly context: NodeContext
-  readonly own: OwnTransactions
+  readonly own: FullAccount
   readonly proofs: ProofCache
   /** The hash of the head whose proof-of-space challenge has already been handled. */
   #answeredHead = ''
@@ -33,7 +33,7 @@ export class ShareSubmitter {
   #lastChallenge: { head: string; challenge: Uint8Array } | null = null
   #plotsUnresponsive = false
 
-  constructor(context: NodeContext, own: OwnTransactions, proofs: ProofCache) {
+  constructor(context: NodeContext, own: FullAccount, proofs: ProofCache) {
     this.context = context
     this.own = own
     this.proofs = proofs

@@ -6,7 +6,7 @@ import { isAuthority } from '#core/transactions/rule'
 import { TX_UPGRADE } from '#core/transactions/dispatcher'
 import { HIGHEST_UPGRADE } from '#core/state/version'
 import type { NodeContext } from '../base/nodeContext.ts'
-import type { OwnTransactions } from '../transactions/ownTransactions.ts'
+import type { FullAccount } from '../transactions/fullAccount.ts'
 
 /**
  * Submits an upgrade to the next rules version if this node is the authority and the only
@@ -14,7 +14,7 @@ import type { OwnTransactions } from '../transactions/ownTransactions.ts'
  */
 export function upgradeRules(
   { closedUpTo, genesis, head, mempool, publicKey, rounds, tree }: NodeContext,
-  own: OwnTransactions,
+  own: FullAccount,
   now: number
 ): void {
   const version = head.state?.rulesVersion ?? HIGHEST_UPGRADE

@@ -5,16 +5,16 @@
  */
 import { messageBytes } from '#core/encoding/wire'
 import type { MessageOf } from '#core/encoding/wire'
-import { encode } from '#core/encoding/codec'
+import { decodeTrusted, encode } from '#core/encoding/codec'
 import type { SignatureCheck } from '#core/crypto/ed25519'
 import { assert, fail, ok } from '#core/result'
-import { Genesis } from '#core/schema'
+import { Block, Genesis } from '#core/schema'
 import { messageId } from '#core/crypto/signing'
 import type { Personality } from '#core/opinions/personalities'
 import { createNetwork, signerAt, TEST_TIME } from '#core/testing/network'
 import { CACHED_VRF, withSigningCache } from '#core/testing/cachedCrypto'
 import { Ingress, isRejection } from '../network/ingress.ts'
-import type { CoreEvent, Effect, Input, Intent, RequestName } from '../base/messages.ts'
+import type { CoreEvent, Effect, FinalBlock, Input, Intent, RequestName } from '../base/messages.ts'
 import type { NodeCore } from '../full/nodeCore.ts'
 import type { NodeOptions } from '../full/nodeOptions.ts'
 import { restoreCore } from '../full/restoreCore.ts'
@@ -128,6 +128,12 @@ export class TestCluster {
     else if (effect.type === 'broadcast' && effect.feed === 'headers') this.onHeaders(messageBytes(effect.message))
     else if (effect.type === 'commit') this.stores[node]!.commit(effect.batch)
     else if (effect.type === 'keepJournal') this.stores[node]!.keepJournal(effect.text)
+    else if (effect.type === 'findFinalBlock')
+      this.#later(
+        () =>
+          this.cores[node] === core &&
+          this.give(node, { type: 'finalBlock', block: this.finalBlock(node, effect.height) })
+      )
     else if (effect.type === 'keepChunks') {
       this.stores[node]!.keepChunks(effect.chunks)
       this.#later(
@@ -191,6 +197,13 @@ export class TestCluster {
   /** Builds the encoded reply to a range request from a node's store. */
   range(node: number, from: number, count: number): Uint8Array {
     return messageBytes(rangeReply(this.stores[node]!, from, count))
+  }
+
+  /** Reads a final block from a node's store. */
+  finalBlock(node: number, height: number): FinalBlock | null {
+    const [stored] = this.stores[node]!.range(height, 1)
+    if (stored?.height !== height) return null
+    return { height, hash: stored.hash, transactions: decodeTrusted(Block, stored.bytes).transactions }
   }
 
   #deliverReply(node: number, id: number, from: string, name: RequestName, bytes: Uint8Array): void {

@@ -74,10 +74,6 @@ export class TransactionJournal {
     return this.#entries.find(({ isHeld }) => isHeld)
   }
 
-  get isFull(): boolean {
-    return this.inFlight.length >= MAX_MEMPOOL_PER_SENDER
-  }
-
   /** The lowest nonce above all that this node has signed, so that no peer can hold a rival for it. */
   get nextNonce(): number {
     return this.#nextNonce

@@ -8,7 +8,8 @@ import type { Transaction } from '#core/schema'
 import { payloadOf, TX_HEARTBEAT } from '#core/transactions/dispatcher'
 import type { NodeContext } from '../base/nodeContext.ts'
 import { idOf } from './journal.ts'
-import { byNonce, Rehearsal } from './rehearsal.ts'
+import { byNonce } from './pendingTransactions.ts'
+import { Rehearsal } from './rehearsal.ts'
 
 /**
  * The maximum number of hashes of abandoned blocks that are remembered. It is twice HEIGHT_WINDOW,

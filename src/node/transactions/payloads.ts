@@ -1,6 +1,6 @@
 /**
  * The kind and payload of a transaction. The node adds the nonce and signature (see
- * ownTransactions.ts).
+ * pendingTransactions.ts).
  */
 import { compareBytes } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'

@@ -7,6 +7,7 @@ import { beginBlock } from '#core/state/blockStart'
 import type { TransactionContext } from '#core/transactions/rule'
 import type { NodeContext } from '../base/nodeContext.ts'
 import { idOf } from './journal.ts'
+import { byNonce } from './pendingTransactions.ts'
 
 /** The most passes over transactions whose order is unknown. Each pass resolves at least one dependency. */
 const MAX_PASSES = 128
@@ -70,5 +71,3 @@ export class Rehearsal {
     }
   }
 }
-
-export const byNonce = (a: Transaction, b: Transaction): number => a.nonce - b.nonce

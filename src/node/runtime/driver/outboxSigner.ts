@@ -5,7 +5,6 @@
 import type { ApiResult } from '#shared/apiResult'
 import type { SignedTransaction } from '#shared/apps/outbox'
 import { MAX_MEMPOOL_PER_SENDER } from '#core/limits'
-import { fail } from '#core/result'
 import type { Result } from '#core/result'
 import type { Transaction } from '#core/schema'
 import type { Intent } from '../../base/messages.ts'
@@ -41,10 +40,10 @@ export function signRequests(
   const unsent: Transaction[] = []
   return requests.map(({ intent, window }) => {
     if (!intent.ok) return intent
-    const pendingCount = sentCount + unsent.length
-    const isFull = pendingCount >= Math.min(window ?? Infinity, MAX_MEMPOOL_PER_SENDER)
-    if (window !== undefined && (isFull || !signer.knowsAccount)) return null
-    if (isFull) return apiFailure(fail('mempool-sender-full'))
+    const mustWait =
+      window !== undefined &&
+      (sentCount + unsent.length >= Math.min(window, MAX_MEMPOOL_PER_SENDER) || !signer.knowsAccount)
+    if (mustWait) return null
     const signed = signer.presign(intent.value, unsent, (unsent.at(-1)?.nonce ?? lowestNonce - 1) + 1)
     if (!signed.ok) return apiFailure(signed)
     unsent.push(signed.value)

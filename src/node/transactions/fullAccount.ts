@@ -1,9 +1,6 @@
 /**
- * Signs this agent's transactions and sees each one through to its outcome (see journal.ts).
- *
- * A *requested* transaction comes from the user or the user's agent. It is signed once and keeps its
- * nonce. A *routine* transaction, such as a heartbeat, comes from the node itself, which sends a new
- * one for as long as the chain shows the need.
+ * A full node's side of its pending transactions (see pendingTransactions.ts). It judges them by the
+ * state at its tip, and keeps those that a block could include in its mempool.
  */
 import { equalBytes, cachedHex, toHex } from '#core/encoding/bytes'
 import type { BlockEntry } from '#core/chain/blockTree'
@@ -11,27 +8,27 @@ import { encode } from '#core/encoding/codec'
 import { repeatDelay } from '#core/consensus/roundBackoff'
 import { epochOf } from '#core/consensus/validatorSet'
 import { MAX_MEMPOOL_PER_SENDER, MAX_REQUESTS, MAX_SUBMIT_TRANSACTIONS } from '#core/limits'
-import { assert, fail, ok } from '#core/result'
+import { assert, fail } from '#core/result'
 import type { Failure, Result } from '#core/result'
 import { AGENT_ACTIVE, VoteEvidencePayload } from '#core/schema'
 import type { AgentRecord, Genesis, Transaction, Vote } from '#core/schema'
-import { signTransaction } from '#core/crypto/signing'
 import { heartbeatWindow } from '#core/transactions/membership'
 import { TX_EVIDENCE, TX_LEAVE, TX_VOTE_EVIDENCE } from '#core/transactions/dispatcher'
 import type { NodeContext } from '../base/nodeContext.ts'
 import type { AdoptedTransaction, Intent } from '../base/messages.ts'
 import type { PeerId } from '../ports.ts'
 import { DisplacedTransactions, ReturnWait } from './displacedTransactions.ts'
-import { idOf, TransactionJournal } from './journal.ts'
+import { idOf } from './journal.ts'
+import type { TransactionJournal } from './journal.ts'
 import type { JournalEntry } from './journalText.ts'
 import type { MempoolKeeper } from './mempoolKeeper.ts'
-import { byNonce, Rehearsal } from './rehearsal.ts'
+import { byNonce, PendingTransactions, RESEND_INTERVALS } from './pendingTransactions.ts'
+import type { AccountView, Delivery } from './pendingTransactions.ts'
+import { Rehearsal } from './rehearsal.ts'
 import { rejoinHeight } from './rejoinHeight.ts'
 import { evidencePayload, fillerFor, payloadOf } from './payloads.ts'
 import type { ComposedIntent } from './payloads.ts'
 
-/** The number of block intervals after which pending transactions are sent directly to a peer. */
-const RESUBMIT_INTERVALS = 2
 /**
  * A backlog that needs several requests is sent only while fewer requests than this are in flight,
  * so that an unresponsive peer cannot tie up those that consensus needs.
@@ -49,7 +46,7 @@ export const RESTORED = fail('restored', 'this node’s data may be a backup, so
 
 type SignedIntent = Exclude<Intent, { kind: 'reanchor' }>
 
-export class OwnTransactions {
+export class FullAccount implements AccountView, Delivery {
   readonly context: NodeContext
   readonly keeper: MempoolKeeper
   /** True from the time the user leaves the room until the user rejoins. */
@@ -61,8 +58,8 @@ export class OwnTransactions {
   optedOutOfTurns = false
   /** True while routine transactions wait for the adoption of presigned ones. */
   isNonceReserved = false
-  #resubmitAt = 0
   #sendToProposer = false
+  readonly #pending: PendingTransactions
   readonly journal: TransactionJournal
   readonly #displaced: DisplacedTransactions
   /**
@@ -83,12 +80,13 @@ export class OwnTransactions {
   constructor(context: NodeContext, keeper: MempoolKeeper, storedJournal?: string, isTab = false) {
     this.context = context
     this.keeper = keeper
-    this.journal = new TransactionJournal(context.publicKey, storedJournal)
+    this.#pending = new PendingTransactions(context.networkId, context.signer, this, storedJournal)
+    this.journal = this.#pending.journal
     this.#displaced = new DisplacedTransactions(context)
     this.#restored = { entries: new Set(this.journal.inFlight), wait: new ReturnWait(context.now) }
-    const nextNonce = Math.max(this.journal.nextNonce, context.tree.final.state!.agent(context.publicKey)?.nonce ?? 0)
+    const nextNonce = Math.max(this.journal.nextNonce, this.known.record?.nonce ?? 0)
     this.#nonceAfterLeave = isTab && nextNonce > 0 ? nextNonce + 1 : 0
-    this.#noteFinalRecord()
+    this.#pending.settle()
     // A reload says goodbye. Sending that again would remove a member that has just returned.
     for (const entry of this.journal.inFlight)
       if (entry.transaction.kind === TX_LEAVE) this.journal.cancel(entry, fail('returned'))
@@ -103,44 +101,25 @@ export class OwnTransactions {
 
   /** Accepts a requested transaction if it is valid now, or will be once displaced ones are back. */
   submit(intent: SignedIntent, now: number, byAgent = false): Result<{ id: string }> {
-    const { context, journal } = this
     this.#noteIntent(intent)
-    if (journal.isFull) return fail('mempool-sender-full')
     const composed = this.#compose(intent)
     if (!composed.ok) return composed
-    const transaction = this.#sign(composed.value, this.#freshNonce(composed.value.transaction))
-    const failure = this.#checkAfterPending(transaction)
-    if (failure !== null && !this.#awaitsDisplaced(transaction)) return failure
-    const isHeld = composed.value.attach === true
-    const refusal = isHeld || failure !== null ? null : this.#send(transaction, now)
-    if (refusal !== null) return refusal
-    if (isHeld && journal.held !== undefined) journal.discard(journal.held, fail('replaced'))
-    const id = journal.add(transaction, { submittedAt: context.localNow, byAgent, isHeld })
-    this.#fillGapBelow(transaction)
-    return ok({ id })
+    const about = { submittedAt: this.context.localNow, byAgent, isHeld: composed.value.attach === true }
+    const result = this.#pending.submit(composed.value, now, about)
+    if (result.ok) this.#fillGapBelow(this.journal.entries.at(-1)!.transaction)
+    return result
   }
 
   /** A full node always has a state. */
   readonly knowsAccount = true
 
-  /** Checks and signs a transaction for `adopt`. Nothing is sent or recorded. */
   presign(intent: Intent, unsent: readonly Transaction[], lowestNonce: number): Result<Transaction> {
     assert(intent.kind === 'compose', 'only a composed transaction can be signed in advance')
-    if (this.context.isRestored) return RESTORED
-    const transaction = this.#sign(intent, Math.max(lowestNonce, this.#freshNonce(intent.transaction)))
-    const failure = new Rehearsal(this.context, [...this.#pendingBefore(transaction), ...unsent]).try(transaction)
-    return failure === null || this.#awaitsDisplaced(transaction) ? ok(transaction) : failure
+    return this.context.isRestored ? RESTORED : this.#pending.presign(intent, unsent, lowestNonce)
   }
 
-  /** Takes over transactions that `presign` has returned, in this run or an earlier one. */
   adopt(adopted: readonly AdoptedTransaction[], now: number): void {
-    for (const each of adopted) {
-      const isNew = this.journal.adopt(each)
-      if (!isNew || each.transaction.nonce < this.#nonce) continue
-      // If the mempool refuses it, the next review sends or cancels it.
-      this.#send(each.transaction, now)
-    }
-    this.#noteFinalRecord()
+    this.#pending.adopt(adopted, now)
     const last = adopted.at(-1)
     if (last !== undefined) this.#fillGapBelow(last.transaction)
   }
@@ -148,7 +127,7 @@ export class OwnTransactions {
   sendRoutine(intent: SignedIntent, now: number): void {
     if (this.context.isRestored) return
     const composed = this.#compose(intent)
-    if (composed.ok) this.#send(this.#sign(composed.value, this.#freeNonce()), now)
+    if (composed.ok) this.#pending.send(this.#pending.sign(composed.value), now)
   }
 
   #noteIntent(intent: SignedIntent): void {
@@ -165,11 +144,13 @@ export class OwnTransactions {
     const { held } = this.journal
     if (held === undefined || this.context.isRestored) return
     const { kind, fee, payload } = held.transaction
-    const nonce = this.#freshNonce(kind)
+    const nonce = this.#pending.freshNonce(kind)
     const transaction =
-      nonce === held.transaction.nonce ? held.transaction : this.#sign({ transaction: kind, fee, payload }, nonce)
-    const failure = this.#checkAfterPending(transaction)
-    if (failure !== null && this.#awaitsDisplaced(transaction)) return
+      nonce === held.transaction.nonce
+        ? held.transaction
+        : this.#pending.sign({ transaction: kind, fee, payload }, nonce)
+    const failure = this.check(transaction, this.#pending.before(transaction))
+    if (failure !== null && this.isValidLater(transaction)) return
     const refusal = failure ?? this.keeper.add(transaction)
     if (refusal !== null) return this.journal.discard(held, refusal)
     this.journal.release(held, transaction)
@@ -178,26 +159,7 @@ export class OwnTransactions {
 
   #fillGapBelow({ nonce }: Transaction): void {
     const { mempool, publicKey } = this.context
-    if (mempool.nextNonce(publicKey, this.#nonce) < nonce) this.#review(false)
-  }
-
-  #send(transaction: Transaction, now: number): Failure | null {
-    const { context } = this
-    const isFirst = context.mempool.of(context.publicKey).length === 0
-    const failure = this.#publish(transaction)
-    // Only the first pending transaction starts the timer. Otherwise a steady stream of submissions
-    // would postpone resending indefinitely.
-    if (failure === null && isFirst) this.#resubmitAt = now + RESUBMIT_INTERVALS * context.rounds.intervalMs
-    return failure
-  }
-
-  /** Adds a transaction to the mempool and gossips it, without postponing the next resend. */
-  #publish(transaction: Transaction): Failure | null {
-    const failure = this.keeper.add(transaction)
-    if (failure !== null) return failure
-    this.context.publish('tx', 'transaction', transaction)
-    this.journal.noteSent(transaction)
-    return null
+    if (mempool.nextNonce(publicKey, this.nonce) < nonce) this.#review(false)
   }
 
   #compose(intent: SignedIntent): Result<ComposedIntent> {
@@ -229,58 +191,33 @@ export class OwnTransactions {
     return (parent === undefined ? undefined : tree.get(parent.parent)) ?? tree.final
   }
 
-  #sign({ transaction: kind, fee = 0n, payload, noise }: Omit<ComposedIntent, 'kind'>, nonce: number): Transaction {
-    const { networkId, publicKey, signer } = this.context
-    return signTransaction(networkId, { kind, sender: publicKey, nonce, fee, payload }, signer, noise)
-  }
+  // ----------------------------------------------------------------------- The view of the account
 
-  // ---------------------------------------------------------------------------------------- Nonces
-
-  /** This agent's next nonce in the state at the tip. */
-  get #nonce(): number {
+  get nonce(): number {
     return this.context.tip.state?.agent(this.context.publicKey)?.nonce ?? 0
   }
 
-  /**
-   * Returns a nonce that this node has never signed, so that a requested transaction has no rival.
-   * A leave skips no nonce, because its rival would be the same transaction.
-   */
-  #freshNonce(kind: number): number {
-    const { mempool, publicKey } = this.context
-    const lowest = kind === TX_LEAVE || this.#restored.wait.isOver ? 0 : this.#nonceAfterLeave
-    return mempool.nextNonce(publicKey, Math.max(this.#nonce, this.journal.nextNonce, lowest))
+  get known(): NonNullable<AccountView['known']> {
+    const { state, height } = this.context.tree.final
+    return { record: state!.agent(this.context.publicKey), height }
   }
 
-  /** Returns the lowest nonce that nothing pending has. A routine transaction can afford to lose it. */
-  #freeNonce(): number {
-    const taken = new Set(this.#pending().map(({ nonce }) => nonce))
-    let nonce = this.#nonce
-    while (taken.has(nonce)) nonce++
-    return nonce
+  get pooled(): Transaction[] {
+    return this.context.mempool.of(this.context.publicKey)
   }
 
-  /** Returns the transactions that this agent still wants in a block, in nonce order. */
-  #pending(): Transaction[] {
-    const pooled = this.context.mempool.of(this.context.publicKey)
-    const nonces = new Set(pooled.map(({ nonce }) => nonce))
-    const waiting = this.journal.inFlight.flatMap(({ transaction, cancelled }) =>
-      cancelled === null && !nonces.has(transaction.nonce) ? [transaction] : []
-    )
-    return [...pooled, ...waiting].sort(byNonce)
+  /** A leave skips no nonce, because its rival would be the same transaction. */
+  lowestNonce(kind: number): number {
+    return kind === TX_LEAVE || this.#restored.wait.isOver ? 0 : this.#nonceAfterLeave
   }
 
-  #pendingBefore({ nonce }: Transaction): Transaction[] {
-    return this.#pending().filter(other => other.nonce < nonce)
-  }
-
-  /** Checks a transaction after this agent's earlier ones, which may already spend the same funds. */
-  #checkAfterPending(transaction: Transaction): Failure | null {
-    return new Rehearsal(this.context, this.#pendingBefore(transaction)).try(transaction)
+  check(transaction: Transaction, earlier: readonly Transaction[]): Failure | null {
+    return new Rehearsal(this.context, earlier).try(transaction)
   }
 
   /** Whether a transaction that is invalid now will be valid once the displaced ones have returned. */
-  #awaitsDisplaced(transaction: Transaction): boolean {
-    return this.#validAfterDisplaced([...this.#pendingBefore(transaction), transaction])(transaction)
+  isValidLater(transaction: Transaction): boolean {
+    return this.#validAfterDisplaced([...this.#pending.before(transaction), transaction])(transaction)
   }
 
   /** Returns a test for which of this agent's transactions apply once the displaced ones have returned. */
@@ -298,15 +235,10 @@ export class OwnTransactions {
   noteFinalised(finals: readonly BlockEntry[], now: number): void {
     for (const { height, hash, transactions } of finals)
       this.journal.noteFinalBlock({ height, hash, transactions: transactions ?? [] })
-    this.#noteFinalRecord()
+    this.#pending.settle()
     this.#displaced.noteFinalised(finals, now)
     this.#restored.wait.count(finals, now)
     this.#hasNewFinal = true
-  }
-
-  #noteFinalRecord(): void {
-    const { state, height } = this.context.tree.final
-    this.journal.noteFinalRecord(state!.agent(this.context.publicKey), height)
   }
 
   /** Call this whenever the head may have changed, before any routine transaction is sent. */
@@ -334,9 +266,9 @@ export class OwnTransactions {
   #review(mayCancel: boolean): void {
     const { context, journal } = this
     const { mempool, publicKey } = context
-    const first = this.#nonce
+    const first = this.nonce
     const entries = new Map(journal.inFlight.map(entry => [entry.transaction.nonce, entry]))
-    const pooled = new Map(mempool.of(publicKey).map(transaction => [transaction.nonce, transaction]))
+    const pooled = new Map(this.pooled.map(transaction => [transaction.nonce, transaction]))
     const wanted = [...entries].filter(([, { cancelled }]) => mayCancel || cancelled === null).map(([nonce]) => nonce)
     const last = Math.min(Math.max(...wanted, ...(mayCancel ? pooled.keys() : [])), first + MAX_MEMPOOL_PER_SENDER - 1)
     if (last < first || context.isRestored) return
@@ -350,12 +282,12 @@ export class OwnTransactions {
       const transaction = pooled.get(nonce) ?? (entry?.cancelled === null ? entry.transaction : undefined)
       if (transaction !== undefined) {
         const failure = rehearsal.try(transaction)
-        if (failure === null && !pooled.has(nonce)) this.#publish(transaction)
+        if (failure === null && !pooled.has(nonce)) this.#offer(transaction)
         if (failure === null || !mayCancel || !isCurrent) continue
         mempool.remove(idOf(transaction))
         if (entry?.cancelled === null) {
           if (idOf(entry.transaction) !== idOf(transaction) || this.#isRestoredLately(entry)) continue
-          isValidLater ??= this.#validAfterDisplaced(this.#pending())
+          isValidLater ??= this.#validAfterDisplaced(this.#pending.waiting)
           if (isValidLater(transaction)) continue
           journal.cancel(entry, failure)
         }
@@ -363,8 +295,8 @@ export class OwnTransactions {
       isValidLater = null
       const record = rehearsal.agent(publicKey)
       if (!isCurrent || record === null) continue
-      const filler = this.#sign(this.#filler(record), nonce)
-      if (rehearsal.try(filler) === null) this.#publish(filler)
+      const filler = this.#pending.sign(this.#filler(record), nonce)
+      if (rehearsal.try(filler) === null) this.#offer(filler)
     }
   }
 
@@ -411,52 +343,69 @@ export class OwnTransactions {
   }
 
   #submitEvidence(kind: number, payload: Uint8Array): void {
-    const { context } = this
     // Only one report is pending at a time. A second report against the same offender would be
     // invalid, and would block all later nonces.
-    if (
-      context.mempool.of(context.publicKey).some(other => other.kind === TX_EVIDENCE || other.kind === TX_VOTE_EVIDENCE)
-    )
-      return
-    this.#publish(this.#sign({ transaction: kind, payload }, this.#freeNonce()))
+    if (this.pooled.some(other => other.kind === TX_EVIDENCE || other.kind === TX_VOTE_EVIDENCE)) return
+    this.#offer(this.#pending.sign({ transaction: kind, payload }))
   }
 
-  // ------------------------------------------------------------------------------------ Resending
+  // -------------------------------------------------------------------------------------- Delivery
 
-  /** Makes the next `resubmit` call send immediately. Call this when a new peer connects. */
-  resubmitSoon(): void {
-    this.#resubmitAt = 0
+  publish(transaction: Transaction): Failure | null {
+    const failure = this.keeper.add(transaction)
+    if (failure === null) this.context.publish('tx', 'transaction', transaction)
+    return failure
+  }
+
+  /** Publishes a transaction without postponing the next resend. */
+  #offer(transaction: Transaction): void {
+    if (this.publish(transaction) === null) this.journal.noteSent(transaction)
+  }
+
+  get #resendMs(): number {
+    return RESEND_INTERVALS * this.context.rounds.intervalMs
+  }
+
+  /** Only the first pending transaction starts the timer, or a steady stream would postpone resending indefinitely. */
+  resendTime(now: number, planned: number, isFirst: boolean): number {
+    return isFirst ? now + this.#resendMs : planned
+  }
+
+  /** Call this when a new peer connects. */
+  resendSoon(): void {
+    this.#pending.resendSoon()
   }
 
   /**
-   * Periodically sends this agent's pending transactions directly to a peer, so that delivery never
-   * depends on gossip alone.
+   * Resends this agent's transactions in the mempool, if that is due.
    * @param checkpoint a recovery checkpoint that no final block includes yet. Every node resends it,
    *   because a node that has missed it or reloaded since still counts votes by the old validator
    *   set.
    * @returns the local time at which to call again
    */
-  resubmit(now: number, checkpoint: Transaction | null): number {
+  resend(now: number, checkpoint: Transaction | null): number {
     const { context } = this
     // The lowest nonces go first, because no block can include the others without them.
-    const own = context.mempool.of(context.publicKey).sort(byNonce)
+    const own = this.pooled.sort(byNonce)
     const waiting = checkpoint === null ? own : [checkpoint, ...own]
     if (waiting.length === 0) return Infinity
-    const usualMs = RESUBMIT_INTERVALS * context.rounds.intervalMs
+    const usualMs = this.#resendMs
     // A transaction that waits because nothing becomes final has probably not been lost.
     const stalledMs = checkpoint === null ? now - context.tree.final.header.timestamp : 0
     // Hundreds may follow one server, however small the committee is.
     const delayMs = context.isFollowing
       ? repeatDelay(usualMs, stalledMs)
       : context.rounds.repeatDelay(usualMs, stalledMs)
-    const dueAt = this.#resubmitAt + delayMs - usualMs
-    if (dueAt > now) return dueAt
-    this.#resubmitAt = now + usualMs
+    return this.#pending.resend(waiting, now, delayMs - usualMs)
+  }
+
+  deliver(backlog: Transaction[]): number {
+    const { context } = this
     const peer = this.#recipient()
-    if (peer === null) return this.#resubmitAt
-    do context.request(peer, 'submitRequest', { transactions: waiting.splice(0, MAX_SUBMIT_TRANSACTIONS) })
-    while (waiting.length > 0 && context.requestCount < MAX_REQUESTS_FOR_BACKLOG)
-    return this.#resubmitAt
+    if (peer === null) return this.#resendMs
+    do context.request(peer, 'submitRequest', { transactions: backlog.splice(0, MAX_SUBMIT_TRANSACTIONS) })
+    while (backlog.length > 0 && context.requestCount < MAX_REQUESTS_FOR_BACKLOG)
+    return this.#resendMs
   }
 
   /**
