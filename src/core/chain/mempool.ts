@@ -70,6 +70,14 @@ const NO_ENTRIES: readonly MempoolEntry[] = []
 const FULL = fail('mempool-full')
 const SENDER_FULL = fail('mempool-sender-full')
 
+/** Returns the first nonce from `lowest` on that none of one sender's transactions has. */
+export function firstUnusedNonce(lowest: number, transactions: readonly Transaction[]): number {
+  const taken = new Set(transactions.map(({ nonce }) => nonce))
+  let nonce = lowest
+  while (taken.has(nonce)) nonce++
+  return nonce
+}
+
 export class Mempool {
   readonly limits: MempoolLimits
   readonly features: Pick<Features, 'markedRegistration'>
@@ -224,10 +232,7 @@ export class Mempool {
 
   /** Returns the sender's first unused nonce at or above its on-chain nonce. */
   nextNonce(sender: Uint8Array, onChain: number): number {
-    const taken = new Set(this.of(sender).map(({ nonce }) => nonce))
-    let nonce = onChain
-    while (taken.has(nonce)) nonce++
-    return nonce
+    return firstUnusedNonce(onChain, this.of(sender))
   }
 
   of(sender: Uint8Array): Transaction[] {

@@ -310,7 +310,7 @@ export class NodeCore {
   }
 
   /** Signs for the library's outbox, which stores a transaction before this node sends it. */
-  get ownSigner(): Pick<FullAccount, 'journal' | 'knowsAccount' | 'presign'> {
+  get ownSigner(): Pick<FullAccount, 'journal' | 'known' | 'presign'> {
     return this.#account
   }
 

@@ -132,10 +132,6 @@ export class Account implements AccountView, Delivery {
       if (entry.transaction.kind === TX_HEARTBEAT) journal.cancel(entry, NEEDS_FULL_NODE)
   }
 
-  get knowsAccount(): boolean {
-    return this.known !== null
-  }
-
   /** The lowest nonce that the final chain may not have used. */
   get nonce(): number {
     return Math.max(this.known?.record?.nonce ?? 0, this.#postedBelow)

@@ -30,14 +30,13 @@ export const usesProofOfSpace = ({ rounds, genesis }: Pick<NodeContext, 'rounds'
 
 /** Sends a leave for an agent that has stepped aside, unless its pending transactions already end in one. */
 function suspendMembership(context: NodeContext, own: FullAccount, now: number): void {
-  const { mempool, publicKey, tip } = context
+  const { publicKey, tip } = context
   const state = tip.state!
   const record = state.agent(publicKey)
   if (record !== null && ![AGENT_ACTIVE, AGENT_LEFT, AGENT_INVITED].includes(record.status)) return
   // Under rules 8 a leave would cost a waiting member its place in the queue.
   if (!state.features.fairQueue && !isOnCommittee(state, publicKey) && !isNextForSeat(state, publicKey)) return
-  const last = mempool
-    .of(publicKey)
+  const last = own.pooled
     .sort(byNonce)
     .findLast(
       ({ kind, nonce }) => nonce >= (record?.nonce ?? 0) && [TX_REGISTER, TX_HEARTBEAT, TX_LEAVE].includes(kind)
@@ -61,9 +60,7 @@ export function maintainMembership(context: NodeContext, own: FullAccount, name:
   // mempool also holds transactions that are already in an unfinalised block. The nonce check
   // excludes those.
   const isPending = (transactionKind: number): boolean =>
-    context.mempool
-      .of(context.publicKey)
-      .some(({ kind, nonce }) => kind === transactionKind && nonce >= (record?.nonce ?? 0))
+    own.pooled.some(({ kind, nonce }) => kind === transactionKind && nonce >= (record?.nonce ?? 0))
   const intent = membershipIntent({
     record,
     height: context.head.height + 1,

@@ -1,17 +1,17 @@
 /** Accepts transactions that were signed outside this node. */
 import type { ApiResult } from '#shared/apiResult'
 import type { TransactionStatus } from '#shared/chain/lookups'
-import { cachedHex, concat, toHex } from '#core/encoding/bytes'
+import { concat } from '#core/encoding/bytes'
 import { decodeTrusted } from '#core/encoding/codec'
 import { assert, fail } from '#core/result'
 import type { Failure } from '#core/result'
 import { Transaction } from '#core/schema'
-import { transactionId } from '#core/crypto/signing'
 import { MESSAGES } from '#core/encoding/wire'
 import type { InboundVerifier } from './driver/inboundVerifier.ts'
 import type { Effect, Input } from '../base/messages.ts'
 import { isRejection } from '../network/ingress.ts'
 import { apiFailure } from '../intents/rejectionMessages.ts'
+import { idOf } from '../transactions/journal.ts'
 
 /**
  * The peer id used for all senders that are not peers. Together they share the rate limit of one
@@ -55,7 +55,7 @@ export async function submitSignedTransaction(
     return refuse(reason?.code === verdict.code ? reason : fail(verdict.code), bytes, node)
   }
   node.publish(gossip)
-  return { ok: true, value: { id: cachedHex(transactionId(message.value)) } }
+  return { ok: true, value: { id: idOf(message.value) } }
 }
 
 /**
@@ -64,7 +64,7 @@ export async function submitSignedTransaction(
  */
 async function refuse(failure: Failure, bytes: Uint8Array, node: Receiver): Promise<ApiResult<never>> {
   if (failure.code !== 'nonce-used') return apiFailure(failure)
-  const known = await node.find(toHex(transactionId(decodeTrusted(Transaction, bytes))))
+  const known = await node.find(idOf(decodeTrusted(Transaction, bytes)))
   if (!known.ok && known.code !== 'unknown-transaction') return known
   return apiFailure(known.ok && known.value.status !== 'dropped' ? fail('duplicate') : failure)
 }

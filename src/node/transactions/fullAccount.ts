@@ -47,8 +47,8 @@ export const RESTORED = fail('restored', 'this node’s data may be a backup, so
 type SignedIntent = Exclude<Intent, { kind: 'reanchor' }>
 
 export class FullAccount implements AccountView, Delivery {
-  readonly context: NodeContext
-  readonly keeper: MempoolKeeper
+  readonly #context: NodeContext
+  readonly #keeper: MempoolKeeper
   /** True from the time the user leaves the room until the user rejoins. */
   leaving = false
   /**
@@ -78,8 +78,8 @@ export class FullAccount implements AccountView, Delivery {
 
   /** @param storedJournal the text of the latest `keepJournal` effect before the node stopped */
   constructor(context: NodeContext, keeper: MempoolKeeper, storedJournal?: string, isTab = false) {
-    this.context = context
-    this.keeper = keeper
+    this.#context = context
+    this.#keeper = keeper
     this.#pending = new PendingTransactions(context.networkId, context.signer, this, storedJournal)
     this.journal = this.#pending.journal
     this.#displaced = new DisplacedTransactions(context)
@@ -104,18 +104,15 @@ export class FullAccount implements AccountView, Delivery {
     this.#noteIntent(intent)
     const composed = this.#compose(intent)
     if (!composed.ok) return composed
-    const about = { submittedAt: this.context.localNow, byAgent, isHeld: composed.value.attach === true }
+    const about = { submittedAt: this.#context.localNow, byAgent, isHeld: composed.value.attach === true }
     const result = this.#pending.submit(composed.value, now, about)
     if (result.ok) this.#fillGapBelow(this.journal.entries.at(-1)!.transaction)
     return result
   }
 
-  /** A full node always has a state. */
-  readonly knowsAccount = true
-
   presign(intent: Intent, unsent: readonly Transaction[], lowestNonce: number): Result<Transaction> {
     assert(intent.kind === 'compose', 'only a composed transaction can be signed in advance')
-    return this.context.isRestored ? RESTORED : this.#pending.presign(intent, unsent, lowestNonce)
+    return this.#context.isRestored ? RESTORED : this.#pending.presign(intent, unsent, lowestNonce)
   }
 
   adopt(adopted: readonly AdoptedTransaction[], now: number): void {
@@ -125,7 +122,7 @@ export class FullAccount implements AccountView, Delivery {
   }
 
   sendRoutine(intent: SignedIntent, now: number): void {
-    if (this.context.isRestored) return
+    if (this.#context.isRestored) return
     const composed = this.#compose(intent)
     if (composed.ok) this.#pending.send(this.#pending.sign(composed.value), now)
   }
@@ -142,7 +139,7 @@ export class FullAccount implements AccountView, Delivery {
    */
   releaseAttached(): void {
     const { held } = this.journal
-    if (held === undefined || this.context.isRestored) return
+    if (held === undefined || this.#context.isRestored) return
     const { kind, fee, payload } = held.transaction
     const nonce = this.#pending.freshNonce(kind)
     const transaction =
@@ -151,20 +148,20 @@ export class FullAccount implements AccountView, Delivery {
         : this.#pending.sign({ transaction: kind, fee, payload }, nonce)
     const failure = this.check(transaction, this.#pending.before(transaction))
     if (failure !== null && this.isValidLater(transaction)) return
-    const refusal = failure ?? this.keeper.add(transaction)
+    const refusal = failure ?? this.#keeper.add(transaction)
     if (refusal !== null) return this.journal.discard(held, refusal)
     this.journal.release(held, transaction)
     this.#fillGapBelow(transaction)
   }
 
   #fillGapBelow({ nonce }: Transaction): void {
-    const { mempool, publicKey } = this.context
+    const { mempool, publicKey } = this.#context
     if (mempool.nextNonce(publicKey, this.nonce) < nonce) this.#review(false)
   }
 
   #compose(intent: SignedIntent): Result<ComposedIntent> {
-    const { genesis, head } = this.context
-    const waitsFor = intent.kind === 'heartbeat' || intent.kind === 'register' ? rejoinHeight(this.context) : null
+    const { genesis, head } = this.#context
+    const waitsFor = intent.kind === 'heartbeat' || intent.kind === 'register' ? rejoinHeight(this.#context) : null
     if (waitsFor !== null)
       return fail(
         'below-watermark',
@@ -185,7 +182,7 @@ export class FullAccount implements AccountView, Delivery {
    * two below the head.
    */
   #heartbeatTarget(): BlockEntry {
-    const { genesis, head, tree } = this.context
+    const { genesis, head, tree } = this.#context
     if (head.height <= tree.final.height + heartbeatLag(genesis)) return tree.final
     const parent = tree.get(head.parent)
     return (parent === undefined ? undefined : tree.get(parent.parent)) ?? tree.final
@@ -194,16 +191,16 @@ export class FullAccount implements AccountView, Delivery {
   // ----------------------------------------------------------------------- The view of the account
 
   get nonce(): number {
-    return this.context.tip.state?.agent(this.context.publicKey)?.nonce ?? 0
+    return this.#context.tip.state?.agent(this.#context.publicKey)?.nonce ?? 0
   }
 
   get known(): NonNullable<AccountView['known']> {
-    const { state, height } = this.context.tree.final
-    return { record: state!.agent(this.context.publicKey), height }
+    const { state, height } = this.#context.tree.final
+    return { record: state!.agent(this.#context.publicKey), height }
   }
 
   get pooled(): Transaction[] {
-    return this.context.mempool.of(this.context.publicKey)
+    return this.#context.mempool.of(this.#context.publicKey)
   }
 
   /** A leave skips no nonce, because its rival would be the same transaction. */
@@ -212,7 +209,7 @@ export class FullAccount implements AccountView, Delivery {
   }
 
   check(transaction: Transaction, earlier: readonly Transaction[]): Failure | null {
-    return new Rehearsal(this.context, earlier).try(transaction)
+    return new Rehearsal(this.#context, earlier).try(transaction)
   }
 
   /** Whether a transaction that is invalid now will be valid once the displaced ones have returned. */
@@ -224,7 +221,7 @@ export class FullAccount implements AccountView, Delivery {
   #validAfterDisplaced(own: readonly Transaction[]): (transaction: Transaction) => boolean {
     const displaced = this.#displaced.all
     if (displaced.length === 0) return () => false
-    const rehearsal = new Rehearsal(this.context)
+    const rehearsal = new Rehearsal(this.#context)
     rehearsal.tryInAnyOrder([...displaced, ...own])
     return transaction => rehearsal.hasApplied(transaction)
   }
@@ -243,7 +240,7 @@ export class FullAccount implements AccountView, Delivery {
 
   /** Call this whenever the head may have changed, before any routine transaction is sent. */
   follow(now: number): void {
-    const { context } = this
+    const context = this.#context
     const hasNewFinal = this.#hasNewFinal
     if (context.tip === this.#followedTip && !hasNewFinal) return
     this.#followedTip = context.tip
@@ -252,7 +249,7 @@ export class FullAccount implements AccountView, Delivery {
     // The mempool refuses or prunes a displaced transaction while another that it needs is missing,
     // and its sender may no longer be there to send it again.
     for (const transaction of hasNewFinal ? this.#displaced.all : [])
-      if (!equalBytes(transaction.sender, context.publicKey)) this.keeper.add(transaction)
+      if (!equalBytes(transaction.sender, context.publicKey)) this.#keeper.add(transaction)
     this.#review(hasNewFinal)
   }
 
@@ -264,7 +261,8 @@ export class FullAccount implements AccountView, Delivery {
    * @param mayCancel true after a new final block. In between, the tip can be a passing branch.
    */
   #review(mayCancel: boolean): void {
-    const { context, journal } = this
+    const context = this.#context
+    const { journal } = this
     const { mempool, publicKey } = context
     const first = this.nonce
     const entries = new Map(journal.inFlight.map(entry => [entry.transaction.nonce, entry]))
@@ -306,7 +304,7 @@ export class FullAccount implements AccountView, Delivery {
 
   /** A heartbeat is harmless, unless it would bring back an agent that must stay out of the set. */
   #filler(record: AgentRecord): ComposedIntent {
-    const heartbeat = this.leaving || this.context.isAside ? null : this.#compose({ kind: 'heartbeat' })
+    const heartbeat = this.leaving || this.#context.isAside ? null : this.#compose({ kind: 'heartbeat' })
     return heartbeat?.ok === true ? heartbeat.value : fillerFor(record)
   }
 
@@ -319,13 +317,13 @@ export class FullAccount implements AccountView, Delivery {
    */
   reportBlocks(first: BlockEntry, second: BlockEntry): void {
     const { proposer } = first.header
-    this.context.event({ kind: 'evidence', height: first.height, hash: first.hash, proposer, what: 'blocks' })
+    this.#context.event({ kind: 'evidence', height: first.height, hash: first.hash, proposer, what: 'blocks' })
     if (this.#mayReport(proposer)) this.#submitEvidence(TX_EVIDENCE, evidencePayload(first, second))
   }
 
   /** Reports two conflicting votes by one validator (R5). */
   reportVotes(first: Vote, second: Vote): void {
-    this.context.event({
+    this.#context.event({
       kind: 'evidence',
       height: first.height,
       hash: toHex(first.hash),
@@ -337,7 +335,7 @@ export class FullAccount implements AccountView, Delivery {
   }
 
   #mayReport(offender: Uint8Array): boolean {
-    const { context } = this
+    const context = this.#context
     if (context.isRestored) return false
     return context.agent(context.publicKey)?.status === AGENT_ACTIVE && !equalBytes(offender, context.publicKey)
   }
@@ -352,8 +350,8 @@ export class FullAccount implements AccountView, Delivery {
   // -------------------------------------------------------------------------------------- Delivery
 
   publish(transaction: Transaction): Failure | null {
-    const failure = this.keeper.add(transaction)
-    if (failure === null) this.context.publish('tx', 'transaction', transaction)
+    const failure = this.#keeper.add(transaction)
+    if (failure === null) this.#context.publish('tx', 'transaction', transaction)
     return failure
   }
 
@@ -363,7 +361,7 @@ export class FullAccount implements AccountView, Delivery {
   }
 
   get #resendMs(): number {
-    return RESEND_INTERVALS * this.context.rounds.intervalMs
+    return RESEND_INTERVALS * this.#context.rounds.intervalMs
   }
 
   /** Only the first pending transaction starts the timer, or a steady stream would postpone resending indefinitely. */
@@ -384,7 +382,7 @@ export class FullAccount implements AccountView, Delivery {
    * @returns the local time at which to call again
    */
   resend(now: number, checkpoint: Transaction | null): number {
-    const { context } = this
+    const context = this.#context
     // The lowest nonces go first, because no block can include the others without them.
     const own = this.pooled.sort(byNonce)
     const waiting = checkpoint === null ? own : [checkpoint, ...own]
@@ -400,7 +398,7 @@ export class FullAccount implements AccountView, Delivery {
   }
 
   deliver(backlog: Transaction[]): number {
-    const { context } = this
+    const context = this.#context
     const peer = this.#recipient()
     if (peer === null) return this.#resendMs
     do context.request(peer, 'submitRequest', { transactions: backlog.splice(0, MAX_SUBMIT_TRANSACTIONS) })
@@ -414,7 +412,7 @@ export class FullAccount implements AccountView, Delivery {
    * when the transactions were gossiped.
    */
   #recipient(): PeerId | null {
-    const { peers, publicKey, tree } = this.context
+    const { peers, publicKey, tree } = this.#context
     this.#sendToProposer = !this.#sendToProposer
     const proposer = tree.final.header.proposer
     return (

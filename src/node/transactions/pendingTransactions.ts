@@ -5,6 +5,7 @@
  * nonce, and has an entry in the journal. A *routine* transaction, such as a heartbeat or a filler,
  * comes from the node itself, which sends a new one for as long as the chain shows the need.
  */
+import { firstUnusedNonce } from '#core/chain/mempool'
 import type { Signer } from '#core/crypto/ed25519'
 import { signTransaction } from '#core/crypto/signing'
 import { MAX_MEMPOOL_PER_SENDER } from '#core/limits'
@@ -91,13 +92,13 @@ export class PendingTransactions {
   freshNonce(kind: number): number {
     const account = this.#account
     const lowest = Math.max(account.nonce, this.journal.nextNonce, account.lowestNonce?.(kind) ?? 0)
-    return firstUnused(lowest, account.pooled)
+    return firstUnusedNonce(lowest, account.pooled)
   }
 
   /** Without a nonce, it takes the lowest that nothing pending has. Only a routine transaction can afford to lose that. */
   sign(
     { transaction: kind, fee = 0n, payload, noise }: Omit<ComposedIntent, 'kind'>,
-    nonce = firstUnused(this.#account.nonce, this.waiting)
+    nonce = firstUnusedNonce(this.#account.nonce, this.waiting)
   ): Transaction {
     const signer = this.#signer
     return signTransaction(this.#networkId, { kind, sender: signer.publicKey, nonce, fee, payload }, signer, noise)
@@ -191,11 +192,4 @@ export class PendingTransactions {
     this.#resendAt = now + delayMs
     return this.#resendAt
   }
-}
-
-function firstUnused(lowest: number, transactions: readonly Transaction[]): number {
-  const taken = new Set(transactions.map(({ nonce }) => nonce))
-  let nonce = lowest
-  while (taken.has(nonce)) nonce++
-  return nonce
 }

@@ -10,13 +10,12 @@ import type { Transaction } from '#core/schema'
 import type { Intent } from '../../base/messages.ts'
 import { apiFailure } from '../../intents/rejectionMessages.ts'
 import type { TransactionJournal } from '../../transactions/journal.ts'
+import type { AccountView } from '../../transactions/pendingTransactions.ts'
 import { toSigned } from './signedTransactions.ts'
 
 /** The part of a core that signs its agent's transactions. */
-export interface OwnSigner {
+export interface OwnSigner extends Pick<AccountView, 'known'> {
   readonly journal: Pick<TransactionJournal, 'find' | 'inFlight' | 'nextNonce'>
-  /** False while the node cannot tell whether its agent is registered. */
-  readonly knowsAccount: boolean
   /**
    * Checks and signs a transaction, and changes nothing.
    * @param unsent the transactions that were signed before it in this way
@@ -42,7 +41,7 @@ export function signRequests(
     if (!intent.ok) return intent
     const mustWait =
       window !== undefined &&
-      (sentCount + unsent.length >= Math.min(window, MAX_MEMPOOL_PER_SENDER) || !signer.knowsAccount)
+      (sentCount + unsent.length >= Math.min(window, MAX_MEMPOOL_PER_SENDER) || signer.known === null)
     if (mustWait) return null
     const signed = signer.presign(intent.value, unsent, (unsent.at(-1)?.nonce ?? lowestNonce - 1) + 1)
     if (!signed.ok) return apiFailure(signed)
