@@ -261,11 +261,10 @@ describe('a light node that adopts signed transactions', () => {
     const { account } = light.core
     const payment = presign(light, 1)
     const payload = PostPayload.serialize({ channel: Buffer.from('shop'), text: Buffer.from('1') })
-    const { network, signer } = account.context
     const action = signTransaction(
-      network.networkId,
+      light.core.network.networkId,
       { ...payment.transaction, kind: TX_POST, nonce: 2, payload },
-      signer
+      signerAt(LIGHT)
     )
     account.adopt([payment, { transaction: action, submittedAt: 0, outcome: null }], 0)
 

@@ -81,8 +81,8 @@ function balanceRejection(transaction: Transaction, balance: bigint): Failure | 
 }
 
 export class Account implements AccountView, Delivery {
-  readonly context: LightContext
-  readonly name: string | null
+  readonly #context: LightContext
+  readonly #name: string | null
   /**
    * This agent's latest proved record and the height of the proof, or null until a peer has
    * supplied a proof. `record` is null if the agent is not in the registry.
@@ -118,8 +118,8 @@ export class Account implements AccountView, Delivery {
    * @param storedJournal the text of the latest `keepJournal` effect, which a full node may have written
    */
   constructor(context: LightContext, name: string | null, storedJournal?: string) {
-    this.context = context
-    this.name = name
+    this.#context = context
+    this.#name = name
     this.#intervalMs = context.genesis.config.blockIntervalMs
     this.#rejections = new RejectionWatch(context, {
       onRejected: (transaction, reason) => this.#cancel(transaction, reason),
@@ -264,17 +264,17 @@ export class Account implements AccountView, Delivery {
     const post = postIn(transaction)
     if (post === null) return null
     const known = this.#channels.get(cachedHex(post.id))
-    if (known === undefined) return channelRulesRejection(this.context.genesis.schemaVersion)
+    if (known === undefined) return channelRulesRejection(this.#context.genesis.schemaVersion)
     const { proved, timeMs } = known
     return proved.head === null
-      ? newChannelRejection(proved.others, this.position ?? -1, timeMs, featuresOf(this.context.genesis.schemaVersion))
+      ? newChannelRejection(proved.others, this.position ?? -1, timeMs, featuresOf(this.#context.genesis.schemaVersion))
       : fullChannelRejection(proved.head)
   }
 
   #register(text: string, now: number): Result<Transaction> {
     const name = checkName(text)
     if (!name.ok) return name
-    const { network, signer } = this.context
+    const { network, signer } = this.#context
     const bytes = nameToBytes(name.value)
     const transactions = network.features.markedRegistration
       ? [signMarkedRegistration(network.networkId, bytes, signer)]
@@ -297,12 +297,12 @@ export class Account implements AccountView, Delivery {
   maintain(now: number): void {
     if (this.known === null) return
     const { record } = this.known
-    if (this.name !== null && this.pooled.length === 0) this.#maintainMembership(this.name, record, now)
+    if (this.#name !== null && this.pooled.length === 0) this.#maintainMembership(this.#name, record, now)
     if (record !== null) this.#signFillers(record)
   }
 
   #maintainMembership(name: string, record: AgentRecord | null, now: number): void {
-    const { genesis, signer } = this.context
+    const { genesis, signer } = this.#context
     if (record === null && mayRegister(genesis, signer.publicKey)) this.#register(name, now)
     if (record?.status !== AGENT_ACTIVE) return
     if (this.waiting.some(({ kind }) => kind === TX_LEAVE)) return
@@ -345,21 +345,21 @@ export class Account implements AccountView, Delivery {
   // ------------------------------------------------------------------------------------- delivery
 
   publish(transaction: Transaction): null {
-    this.context.publish('tx', 'transaction', transaction)
+    this.#context.publish('tx', 'transaction', transaction)
     this.#resends = 0
     return null
   }
 
   resendTime(now: number, planned: number): number {
-    const due = this.context.isFollowing ? now + this.#resendDelayMs() : now
+    const due = this.#context.isFollowing ? now + this.#resendDelayMs() : now
     return planned < now ? due : Math.min(planned, due)
   }
 
   #resendDelayMs(): number {
     const delay = RESEND_INTERVALS * this.#intervalMs
-    if (!this.context.isFollowing) return delay
+    if (!this.#context.isFollowing) return delay
     const longer = delay * (1 << Math.min(this.#resends + 1, MAX_RESEND_DOUBLINGS))
-    return longer + this.context.jitter(longer >> 1)
+    return longer + this.#context.jitter(longer >> 1)
   }
 
   resendSoon(): void {
@@ -374,7 +374,7 @@ export class Account implements AccountView, Delivery {
   }
 
   deliver(backlog: Transaction[]): number | null {
-    const peer = this.context.nextFullPeer()
+    const peer = this.#context.nextFullPeer()
     // Without a peer the resend stays due, and the input that brings one leads here again.
     if (peer === null) return null
     this.#resends++
@@ -387,7 +387,7 @@ export class Account implements AccountView, Delivery {
     const transactions = backlog.slice(0, MAX_SUBMIT_TRANSACTIONS)
     const last = transactions.at(-1)
     if (last === undefined) return
-    this.context.ask(peer, 'submitRequest', { transactions }, answer => {
+    this.#context.ask(peer, 'submitRequest', { transactions }, answer => {
       if (!answer.ok) return
       this.#confirmed = { nonce: last.nonce, blocksLeft: HELD_BLOCKS }
       this.#submitTo(peer, backlog.slice(MAX_SUBMIT_TRANSACTIONS))

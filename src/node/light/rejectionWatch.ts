@@ -32,16 +32,16 @@ interface Listener {
 const reasonFor = (code: string | null): Failure => fail(STATE_ERRORS.find(known => known === code) ?? 'rejected')
 
 export class RejectionWatch {
-  private readonly context: LightContext
-  private readonly listener: Listener
+  readonly #context: LightContext
+  readonly #listener: Listener
   /** The height since which every reply has rejected a transaction. */
   readonly #rejectedSince = new WeakMap<Transaction, number>()
   #quietUntil = 0
   #lastPeer: PeerId | null = null
 
   constructor(context: LightContext, listener: Listener) {
-    this.context = context
-    this.listener = listener
+    this.#context = context
+    this.#listener = listener
   }
 
   /**
@@ -59,8 +59,8 @@ export class RejectionWatch {
 
   /** Other requests share the round-robin order, which could therefore give the same peer every time. */
   #nextPeer(): PeerId | null {
-    const peer = this.context.nextFullPeer()
-    this.#lastPeer = peer === this.#lastPeer ? this.context.nextFullPeer() : peer
+    const peer = this.#context.nextFullPeer()
+    this.#lastPeer = peer === this.#lastPeer ? this.#context.nextFullPeer() : peer
     return this.#lastPeer
   }
 
@@ -68,7 +68,7 @@ export class RejectionWatch {
   #ask(peer: PeerId, backlog: readonly Transaction[], height: number): void {
     const transactions = backlog.slice(0, MAX_SUBMIT_TRANSACTIONS)
     if (transactions.length === 0) return
-    this.context.ask(peer, 'rehearsalRequest', { transactions }, answer => {
+    this.#context.ask(peer, 'rehearsalRequest', { transactions }, answer => {
       if (!answer.ok) return
       const { finalHeight, codes } = answer.value
       // A peer that is behind would judge by an old state.
@@ -80,11 +80,11 @@ export class RejectionWatch {
 
   #noteCode(transaction: Transaction, code: Uint8Array, height: number): void {
     if (code.length === 0) {
-      if (this.#rejectedSince.delete(transaction)) this.listener.onValidAgain()
+      if (this.#rejectedSince.delete(transaction)) this.#listener.onValidAgain()
       return
     }
     const since = this.#rejectedSince.get(transaction) ?? height
     this.#rejectedSince.set(transaction, since)
-    if (height >= since + REJECTED_BLOCKS) this.listener.onRejected(transaction, reasonFor(fromUtf8(code)))
+    if (height >= since + REJECTED_BLOCKS) this.#listener.onRejected(transaction, reasonFor(fromUtf8(code)))
   }
 }

@@ -13,7 +13,7 @@ import type { FullAccount } from '../transactions/fullAccount.ts'
  * validator. Other validators have not agreed to new rules.
  */
 export function upgradeRules(
-  { closedUpTo, genesis, head, mempool, publicKey, rounds, tree }: NodeContext,
+  { closedUpTo, genesis, head, publicKey, rounds, tree }: NodeContext,
   own: FullAccount,
   now: number
 ): void {
@@ -22,7 +22,7 @@ export function upgradeRules(
   // After a restore, the validator sets below the watermark are history, and others may have joined.
   if (tree.final.height < closedUpTo) return
   const voters = rounds.setAt(rounds.round)?.weights
-  const isPending = mempool.of(publicKey).some(({ kind }) => kind === TX_UPGRADE)
+  const isPending = own.pooled.some(({ kind }) => kind === TX_UPGRADE)
   if (isPending || voters?.size !== 1 || !voters.has(toHex(publicKey))) return
   own.sendRoutine(
     { kind: 'compose', transaction: TX_UPGRADE, payload: encode(UpgradePayload, { version: version + 1 }) },

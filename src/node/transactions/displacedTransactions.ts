@@ -21,12 +21,12 @@ const BRANCH_BOUND_KINDS: ReadonlySet<number> = new Set([TX_HEARTBEAT, TX_SHARES
 
 /** Counts the final blocks that were proposed after a moment. Earlier ones could not react to it. */
 export class ReturnWait {
-  private since: number
+  #since: number
   #blocks = 0
 
   /** @param since room time */
   constructor(since: number) {
-    this.since = since
+    this.#since = since
   }
 
   get isOver(): boolean {
@@ -35,20 +35,20 @@ export class ReturnWait {
 
   count(finals: readonly BlockEntry[], now: number): void {
     // Room time steps back when a fast clock is corrected.
-    this.since = Math.min(this.since, now)
-    this.#blocks += finals.filter(({ header }) => header.timestamp > this.since).length
+    this.#since = Math.min(this.#since, now)
+    this.#blocks += finals.filter(({ header }) => header.timestamp > this.#since).length
   }
 }
 
 export class DisplacedTransactions {
-  readonly context: NodeContext
+  readonly #context: NodeContext
   /** The blocks above the final one on the node's branch, as of the last call of `followTip`. */
   #branch: readonly BlockEntry[] = []
   /** One batch for each change of branch, oldest first. */
   #batches: { transactions: Transaction[]; wait: ReturnWait }[] = []
 
   constructor(context: NodeContext) {
-    this.context = context
+    this.#context = context
   }
 
   get all(): Transaction[] {
@@ -57,7 +57,7 @@ export class DisplacedTransactions {
 
   /** Call this whenever the tip or the final block has changed. */
   followTip(now: number): void {
-    const { context } = this
+    const context = this.#context
     const before = this.#branch
     this.#branch = context.tree.path(context.tree.final, context.tip)
     const first = context.tree.final.height + 1
@@ -82,6 +82,6 @@ export class DisplacedTransactions {
   }
 
   #mayReturn({ sender, nonce }: Transaction): boolean {
-    return nonce >= (this.context.tree.final.state!.agent(sender)?.nonce ?? 0)
+    return nonce >= (this.#context.tree.final.state!.agent(sender)?.nonce ?? 0)
   }
 }

@@ -20,8 +20,6 @@ import type { ComposedIntent } from './payloads.ts'
 /** The number of block intervals after which pending transactions are sent directly to a peer. */
 export const RESEND_INTERVALS = 2
 
-const TOO_MANY = fail('mempool-sender-full')
-
 export const byNonce = (a: Transaction, b: Transaction): number => a.nonce - b.nonce
 
 /** What a node knows of its agent's account. A full node answers from its state, and a light node from proofs. */
@@ -118,7 +116,7 @@ export class PendingTransactions {
     unsent: readonly Transaction[],
     lowestNonce: number
   ): Result<{ transaction: Transaction; isValidNow: boolean }> {
-    if (this.journal.inFlight.length + unsent.length >= MAX_MEMPOOL_PER_SENDER) return TOO_MANY
+    if (this.journal.inFlight.length + unsent.length >= MAX_MEMPOOL_PER_SENDER) return fail('mempool-sender-full')
     const transaction = this.sign(intent, Math.max(lowestNonce, this.freshNonce(intent.transaction)))
     // The earlier transactions may already spend the same funds.
     const failure = this.#account.check(transaction, [...this.before(transaction), ...unsent])
