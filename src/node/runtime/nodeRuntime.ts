@@ -8,7 +8,6 @@ import { toHex } from '#core/encoding/bytes'
 import { quorumWeight } from '#core/state/worldState'
 import type { Failure, Result } from '#core/result'
 import type { TransactionIntent } from '#shared/api'
-import type { SigningRequest } from '#shared/apps/outbox'
 import type { Submission } from '#shared/chain/intents'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { MiningStatus } from '#shared/views/production'
@@ -25,7 +24,7 @@ import { FullNodeQueries } from './fullNodeQueries.ts'
 import type { OwnEffect } from './fullNodeQueries.ts'
 import { submitSignedTransaction } from './submitSignedTransaction.ts'
 import type { LiveOptions } from './driver/liveNode.ts'
-import type { CoreEvent, Effect, Input, RequestName } from '../base/messages.ts'
+import type { CoreEvent, Effect, Input, Intent, RequestName } from '../base/messages.ts'
 import type { NodeCore } from '../full/nodeCore.ts'
 import { fromStoredHeaders } from '../storage/storedHeaders.ts'
 import { isRejection } from '../network/ingress.ts'
@@ -421,9 +420,8 @@ export class NodeRuntime extends FullNodeQueries {
     return apiFailure(failure)
   }
 
-  /** @param intent unvalidated input, which may be malformed or missing when it comes from the console */
   async submit(intent: TransactionIntent, by?: 'user' | 'agent'): Promise<ApiResult<Submission>> {
-    const parsed = parseIntent(intent, requesterOf(this.core))
+    const parsed = this.parse(intent)
     if (!parsed.ok) return parsed
     if (parsed.value.kind === 'reanchor') return this.forceRestart()
     const result = await this.send(parsed.value, by)
@@ -436,12 +434,8 @@ export class NodeRuntime extends FullNodeQueries {
     return result
   }
 
-  sign(requests: readonly SigningRequest[], lowestNonce: number) {
-    const parsed = requests.map(({ intent, window }) => ({
-      intent: parseIntent(intent, requesterOf(this.core)),
-      window
-    }))
-    return this.signParsed(parsed, lowestNonce)
+  protected parse(intent: TransactionIntent): ApiResult<Intent> {
+    return parseIntent(intent, requesterOf(this.core))
   }
 
   /** Restarts the chain without its missing validators. Only the room's authority can. */

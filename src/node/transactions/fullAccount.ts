@@ -101,7 +101,9 @@ export class FullAccount implements AccountView, Delivery {
 
   /** Accepts a requested transaction if it is valid now, or will be once displaced ones are back. */
   submit(intent: SignedIntent, now: number, byAgent = false): Result<{ id: string }> {
-    this.#noteIntent(intent)
+    if (intent.kind === 'leave') this.leaving = true
+    if (intent.kind === 'heartbeat' || intent.kind === 'register') this.leaving = false
+    if (intent.kind === 'produce') this.optedOutOfTurns = !intent.on
     const composed = this.#compose(intent)
     if (!composed.ok) return composed
     const about = { submittedAt: this.#context.localNow, byAgent, isHeld: composed.value.attach === true }
@@ -125,12 +127,6 @@ export class FullAccount implements AccountView, Delivery {
     if (this.#context.isRestored) return
     const composed = this.#compose(intent)
     if (composed.ok) this.#pending.send(this.#pending.sign(composed.value), now)
-  }
-
-  #noteIntent(intent: SignedIntent): void {
-    if (intent.kind === 'leave') this.leaving = true
-    if (intent.kind === 'heartbeat' || intent.kind === 'register') this.leaving = false
-    if (intent.kind === 'produce') this.optedOutOfTurns = !intent.on
   }
 
   /**

@@ -16,9 +16,10 @@ import type { Failure, Result } from '#core/result'
 import { agentIdOf } from '#core/crypto/signing'
 import { RULES_VERSION } from '#core/state/version'
 import { messageBytes } from '#core/encoding/wire'
+import type { TransactionIntent } from '#shared/api'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type { OwnTransaction, TransactionStatus } from '#shared/chain/lookups'
-import type { Adoption, JournalledTransaction, SignedTransaction } from '#shared/apps/outbox'
+import type { Adoption, JournalledTransaction, SignedTransaction, SigningRequest } from '#shared/apps/outbox'
 import type { NodeInfoView, SignatureCountView } from '#shared/views/diagnostics'
 import type { Status } from '#shared/views/status'
 import type { NodeSlices, Update } from '#shared/views/update'
@@ -40,7 +41,7 @@ import { LIVE_MAX_BURST_MS, LIVE_PACE_MS, Publisher } from './publisher.ts'
 import { ZERO_SIGNATURE_COUNTS } from './signatureVerifier.ts'
 import { JournalWriter } from './journalWriter.ts'
 import { signRequests } from './outboxSigner.ts'
-import type { OwnSigner, ParsedRequest } from './outboxSigner.ts'
+import type { OwnSigner } from './outboxSigner.ts'
 import { inNonceOrder, toJournalled } from './signedTransactions.ts'
 import { PendingCalls } from './pendingCalls.ts'
 import { InboundVerifier } from './inboundVerifier.ts'
@@ -444,20 +445,23 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     return this.#journalWriter.written()
   }
 
+  /** @param intent unvalidated input, which may be malformed or missing when it comes from the console */
+  protected abstract parse(intent: TransactionIntent): ApiResult<Intent>
+
   /**
    * Checks and signs transactions with consecutive nonces, but neither sends nor records them.
    * @returns for each request its transaction or its refusal, or null if it must wait
    */
-  protected async signParsed(
-    requests: readonly ParsedRequest[],
+  async sign(
+    requests: readonly SigningRequest[],
     lowestNonce: number
   ): Promise<ApiResult<(ApiResult<SignedTransaction> | null)[]>> {
     if (this.#halting !== null) return this.explain(STOPPED)
-    const unique = requests.map(({ intent, window }) => ({
-      intent: intent.ok ? { ...intent, value: withNoise(intent.value) } : intent,
-      window
-    }))
-    return { ok: true, value: signRequests(this.kind.signer, unique, lowestNonce) }
+    const value = signRequests(this.kind.signer, requests, lowestNonce, intent => {
+      const parsed = this.parse(intent)
+      return parsed.ok ? { ok: true, value: withNoise(parsed.value) } : parsed
+    })
+    return { ok: true, value }
   }
 
   /**

@@ -2,8 +2,9 @@
  * Signs transactions for the library's outbox without sending them. The outbox stores each one first and
  * then has the node adopt it, so that a request can never get two nonces.
  */
+import type { TransactionIntent } from '#shared/api'
 import type { ApiResult } from '#shared/apiResult'
-import type { SignedTransaction } from '#shared/apps/outbox'
+import type { SignedTransaction, SigningRequest } from '#shared/apps/outbox'
 import { MAX_MEMPOOL_PER_SENDER } from '#core/limits'
 import type { Result } from '#core/result'
 import type { Transaction } from '#core/schema'
@@ -23,27 +24,23 @@ export interface OwnSigner extends Pick<AccountView, 'known'> {
   presign(intent: Intent, unsent: readonly Transaction[], lowestNonce: number): Result<Transaction>
 }
 
-export interface ParsedRequest {
-  intent: ApiResult<Intent>
-  /** See `SigningRequest`. */
-  window: number | undefined
-}
-
 /** @returns for each request its transaction or its refusal, or null if it must wait. The nonces ascend. */
 export function signRequests(
   signer: OwnSigner,
-  requests: readonly ParsedRequest[],
-  lowestNonce: number
+  requests: readonly SigningRequest[],
+  lowestNonce: number,
+  parse: (intent: TransactionIntent) => ApiResult<Intent>
 ): (ApiResult<SignedTransaction> | null)[] {
   const sentCount = signer.journal.inFlight.length
   const unsent: Transaction[] = []
   return requests.map(({ intent, window }) => {
-    if (!intent.ok) return intent
+    const parsed = parse(intent)
+    if (!parsed.ok) return parsed
     const mustWait =
       window !== undefined &&
       (sentCount + unsent.length >= Math.min(window, MAX_MEMPOOL_PER_SENDER) || signer.known === null)
     if (mustWait) return null
-    const signed = signer.presign(intent.value, unsent, (unsent.at(-1)?.nonce ?? lowestNonce - 1) + 1)
+    const signed = signer.presign(parsed.value, unsent, (unsent.at(-1)?.nonce ?? lowestNonce - 1) + 1)
     if (!signed.ok) return apiFailure(signed)
     unsent.push(signed.value)
     return { ok: true, value: toSigned(signed.value) }

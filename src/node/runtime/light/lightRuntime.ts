@@ -14,7 +14,6 @@ import type { BlockAudit } from '#shared/chain/audit'
 import type { ChannelCursor, ChannelStep } from '#shared/apps/channels'
 import type { CertificateCheck } from '#shared/chain/blockVotes'
 import type { SharedCheckpoint, TransactionIntent } from '#shared/api'
-import type { SigningRequest } from '#shared/apps/outbox'
 import type { Submission } from '#shared/chain/intents'
 import type { ApiFailure, ApiResult } from '#shared/apiResult'
 import type {
@@ -36,7 +35,7 @@ import type { StoredChain } from '../../storage/storedChain.ts'
 import { fromStoredHeaders } from '../../storage/storedHeaders.ts'
 import { LiveNode } from '../driver/liveNode.ts'
 import type { LiveOptions } from '../driver/liveNode.ts'
-import type { SharedEffect } from '../../base/messages.ts'
+import type { Intent, SharedEffect } from '../../base/messages.ts'
 import { CONFLICT_WITH_AUTHORITY, CONFLICT_WITH_PEER } from '../../network/historyConflicts.ts'
 import { EMPTY_BATCH } from '../../ports.ts'
 import type { Verdict } from '../../ports.ts'
@@ -51,7 +50,6 @@ import { NEWER_RULES } from '../../views/upgradeRequest.ts'
 import { LogBuffer } from '../../views/logBuffer.ts'
 import { apiFailure } from '../../intents/rejectionMessages.ts'
 import { parseIntent } from '../../intents/intents.ts'
-import type { Requester } from '../../intents/intents.ts'
 import { formatForkFile } from '../../light/forkFile.ts'
 import { lightIngressContext } from '../../light/ingressContext.ts'
 import { LightCore } from '../../light/lightCore.ts'
@@ -473,19 +471,14 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     return NO_BLOCKS
   }
 
-  get #requester(): Requester {
-    const { core } = this
-    return { publicKey: core.publicKey, record: core.own?.record ?? null, stateAt: null }
-  }
-
   async submit(intent: TransactionIntent, by?: 'user' | 'agent'): Promise<ApiResult<Submission>> {
-    const parsed = parseIntent(intent, this.#requester)
+    const parsed = this.parse(intent)
     return parsed.ok ? this.send(parsed.value, by) : parsed
   }
 
-  sign(requests: readonly SigningRequest[], lowestNonce: number) {
-    const parsed = requests.map(({ intent, window }) => ({ intent: parseIntent(intent, this.#requester), window }))
-    return this.signParsed(parsed, lowestNonce)
+  protected parse(intent: TransactionIntent): ApiResult<Intent> {
+    const { publicKey, own } = this.core
+    return parseIntent(intent, { publicKey, record: own?.record ?? null, stateAt: null })
   }
 
   protected async explain(failure: Failure): Promise<ApiFailure> {
