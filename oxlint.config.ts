@@ -142,7 +142,7 @@ export default defineConfig({
     'program',
     '.cache',
     '.svelte-check',
-    'data',
+    '/data',
     'coverage',
     'test-results',
     'vectors',

@@ -61,7 +61,12 @@ export class RestoreGuard {
    * before the node starts.
    * @throws StartError if the evidence cannot be read, or a new branch cannot be recorded
    */
-  static async open(options: GuardOptions, watermarkName: string, mark: OriginMark | null, report: Reporter): Promise<RestoreGuard> {
+  static async open(
+    options: GuardOptions,
+    watermarkName: string,
+    mark: OriginMark | null,
+    report: Reporter
+  ): Promise<RestoreGuard> {
     const guard = new RestoreGuard(options, watermarkName, report)
     await guard.#examine(mark)
     return guard
