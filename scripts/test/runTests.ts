@@ -2,7 +2,6 @@
  * `npm test` runs the unit tests that are not tagged `slow`, and one browser spec. `npm run test:all` runs
  * every unit test and spec. Both install and build what they need, and pass their arguments to Vitest.
  */
-import { runCommand } from '../build/runCommand.ts'
 import { ensureInstalled } from '../build/setup.ts'
 import { ensureBuilt } from '../build/testPrograms.ts'
 import { ensureChromium } from './chromium.ts'
