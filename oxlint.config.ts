@@ -129,6 +129,7 @@ const SVELTE = {
   message: 'Do not import Svelte internals or stores. Use runes instead.'
 }
 const INSPECT = { name: '$inspect', message: '$inspect is for debugging. Remove it before you commit.' }
+const PROCESS_GLOBALS = ['process', 'console', 'globalThis', 'global']
 const ASK_THE_HOST = 'A room knows nothing of the process or the port. Add what it needs to RoomHost.'
 
 export default defineConfig({
@@ -238,8 +239,7 @@ export default defineConfig({
       files: ['server/{data,node,notices,http,classroom,apps,api,threads,room}/**'],
       excludeFiles: ['**/*.test.ts'],
       rules: {
-        'eslint/no-console': 'error',
-        'eslint/no-restricted-globals': ['error', { name: 'process', message: ASK_THE_HOST }],
+        'eslint/no-restricted-globals': ['error', ...PROCESS_GLOBALS.map(name => ({ name, message: ASK_THE_HOST }))],
         'eslint/no-restricted-imports': [
           'error',
           {

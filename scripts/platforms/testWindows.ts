@@ -88,9 +88,7 @@ async function runUnitTests(wine: Wine): Promise<Summary> {
     timeoutMs: TIMEOUT_MS,
     env: { QUORUMBLE_WINE: '1' }
   })
-  const summary = summaryOf(result, [COMMAND, ...process.argv.slice(2)].join(' '))
-  if (summary.passed + summary.failed === 0) throw new Error('No unit test ran. Check the names, or add --slow.')
-  return summary
+  return summaryOf(result, [COMMAND, ...process.argv.slice(2)].join(' '))
 }
 
 function chosenParts() {

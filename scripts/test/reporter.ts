@@ -11,6 +11,8 @@ import { formatSummary } from './summary.ts'
 const PROGRESS_INTERVAL_MS = 30_000
 /** The summary quotes this many characters of an error. */
 const MAX_REASON_LENGTH = 300
+const NOTHING_RAN =
+  'No test ran. Check the names that you gave. Specs and tests tagged slow need "npm run test:all", not "npm test".'
 
 function commandFor(file: string): string {
   if (process.env.QUORUMBLE_WINE) return `npm run test:windows -- --slow ${file}`
@@ -67,6 +69,11 @@ export default class SummaryReporter implements Reporter {
     const passed = files.flatMap(file => [...file.children.allTests('passed')]).length
     const sameRun = `npx vitest ${process.argv.slice(2).join(' ')}`
     const replays = [...files.flatMap(replaysOf), ...unhandledErrors.map(error => sameRun + comment(error))]
+    // Vitest is content if a name or a tag matches no test, but only `--changed` has a reason to choose none.
+    if (passed + replays.length === 0 && !process.argv.some(arg => arg.startsWith('--changed'))) {
+      console.log(NOTHING_RAN)
+      process.exitCode = 1
+    }
     console.log(formatSummary({ passed, failed: replays.length, replays }))
   }
 }

@@ -29,7 +29,13 @@ const CHECKS: Record<string, () => string[][]> = {
   components: () => [componentCheckCommand()],
   format: () => [[...toolCommand('oxfmt'), '--check', '.']],
   imports: () => [
-    [...toolCommand('dependency-cruiser', 'depcruise'), '--config', 'config/dependency-cruiser.ts', ...SOURCE_FOLDERS]
+    [
+      ...toolCommand('dependency-cruiser', 'depcruise'),
+      '--config',
+      'config/dependency-cruiser.ts',
+      '--output-type=err-long',
+      ...SOURCE_FOLDERS
+    ]
   ],
   types: () => [[...toolCommand('@typescript/native', 'tsc'), '-b']],
   // knip's own cache is not used, because it trusts modification times.

@@ -139,6 +139,7 @@ for (const path of SYNCHRONOUS)
   addFile(path, ASYNC_CODE.join('\n').replace('g = async', 'h = async').replace('g = () =>', 'i = () =>'))
 for (const path of WITH_CLOCK) addFile(path, 'export const x = Date.now() + performance.now() + Math.random()')
 const hostAccessInRoom = [
+  'export const id = globalThis.process.pid',
   'export const x = process.env.X',
   'console.log(1)',
   "export { createServer } from 'node:http'"
@@ -202,9 +203,8 @@ it.each(violations)('the lint rule %s reports its example violation', (rule, pat
 })
 
 it.each(hostAccessInRoom)('the linter rejects `%s` in a room, but not in the listener', (_, inRoom, inListener) => {
-  const rules = [...PURITY_RULES, 'eslint/no-console']
-  expect(reportedRules(inRoom, rules)).toHaveLength(1)
-  expect(reportedRules(inListener, rules)).toEqual([])
+  expect(reportedRules(inRoom, PURITY_RULES)).toHaveLength(1)
+  expect(reportedRules(inListener, PURITY_RULES)).toEqual([])
 })
 
 describe.each(pure)('the linter, for deterministic code in $folder,', ({ hostAccess, unportable, node, language }) => {

@@ -239,7 +239,7 @@ export const OWN_TERMS = [
       transaction: {
         term: 'Transaction',
         definition:
-          'A signed request to change the state, such as a payment, a meme or an offer of an alliance. It is pending until a final block contains it, or until it fails.'
+          'A signed request to change the state, such as a payment, a meme or an offer of an alliance. It is pending until a final block contains it, or until it fails. Programs see a failed one as dropped.'
       },
       treasury: {
         term: 'Treasury',
@@ -425,6 +425,11 @@ export const OWN_TERMS = [
         term: 'Half',
         definition:
           'One of the two groups into which the experiment “Split the room” divides a class. The teacher can make them unequal.'
+      },
+      match: {
+        term: 'Match',
+        definition:
+          'A game in which agents, called entries, place memes on a map to win hidden listeners. A turn of a match is one move by every entry, and its map of tastes delays no vote.'
       },
       campaign: {
         term: 'Campaign',
