@@ -171,7 +171,7 @@ function bootstrap(
     mode,
     stateBytes: node.stateBytes?.(),
     ...(iceServers.length > 0 && { iceServers }),
-    ...(hasBots && { hasBots })
+    ...(hasBots && { practiceNodes: true })
   }
   return { ok: true, value }
 }

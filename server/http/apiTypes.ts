@@ -57,7 +57,7 @@ export interface Bootstrap {
   /** The STUN and TURN servers for direct links. Omitted unless the operator names some. */
   iceServers?: IceServer[]
   /** True if the server can run bots in this room, and otherwise omitted. */
-  hasBots?: boolean
+  practiceNodes?: boolean
 }
 
 /** Response of `GET /api/witness/<height or hash>`. */

@@ -152,3 +152,11 @@ it(
     expect((await (await open(folder)).ask('/healthz')).status).toBe(200)
   }
 )
+
+it.each([
+  [[], true],
+  [['--no-practice-nodes'], undefined]
+])('with the flags %j, tells a page whether it offers bots', async (flags, practiceNodes) => {
+  const room = await open(scratchFolder(), ...flags)
+  expect((await (await room.ask('/api/bootstrap')).json()).practiceNodes).toBe(practiceNodes)
+})
