@@ -348,7 +348,7 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     summary: 'Get what a node needs to join',
     errors: { 400: ['bad-host'] },
     description:
-      'Returns what a page or another node needs to join: the network id, the genesis, and the relay address at the host that the client used. `iceServers` is present if the operator names [STUN or TURN servers](../guides/hosting.md#stun-and-turn), and `hasBots` if the server can run [bots](../guides/hosting.md#bots).',
+      'Returns what a page or another node needs to join: the network id, the genesis, and the relay address at the host that the client used. `iceServers` is present if the operator names [STUN or TURN servers](../guides/hosting.md#stun-and-turn), and `practiceNodes` if the server can run [bots](../guides/hosting.md#bots).',
     example: '/api/bootstrap'
   },
   {
