@@ -36,11 +36,13 @@ describe('custom transaction kinds', TESTNET_TEST, () => {
 
   it('let the program in docs/examples/drive.mjs take the chair, ask, vote and release the chair', async () => {
     const net = await testnet({ nodes: 1 })
+    const source = JSON.stringify(new URL('library.ts', import.meta.url).href)
+    const packageFromSource = `import { registerHooks } from 'node:module'
+      registerHooks({ resolve: (name, context, next) => next(name === 'quorumble' ? ${source} : name, context) })`
     const { stdout } = await promisify(execFile)(
       process.execPath,
-      ['docs/examples/drive.mjs', net.url],
-      // That configuration maps the package's name to its source.
-      { cwd: root, env: { ...process.env, TSX_TSCONFIG_PATH: 'docs/examples/tsconfig.json' }, ...TESTNET_TEST }
+      ['--import', `data:text/javascript,${encodeURIComponent(packageFromSource)}`, 'docs/examples/drive.mjs', net.url],
+      { cwd: root, ...TESTNET_TEST }
     )
     expect(stdout.match(/(?<="kind":")\w+/g)).toEqual(['custom', 'poll', 'answer', 'custom'])
     await advance(net, 1)
