@@ -23,6 +23,8 @@ it('a server runs and stops in a worker of a cluster', LONG, async () => {
   const [folder, port] = [scratchFolder(), await findFreePort()]
   const settings = {
     exec: fileURLToPath(new URL('../command.ts', import.meta.url)),
+    // The worker would inherit the primary's `-e`.
+    execArgv: [],
     args: ['--port', String(port), '--data', join(folder, 'data'), '--host', '127.0.0.1']
   }
   const primary = `const cluster = require('node:cluster')
