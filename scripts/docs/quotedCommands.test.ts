@@ -28,7 +28,7 @@ const OPTION_FILES: Record<string, string> = {
   sim: 'src/sim/cli/flags.ts',
   testnet: 'server/cli/testnet/testnetCommand.ts'
 }
-const SPECS = globSync('e2e/**/*.spec.ts', { cwd: root }).map(read)
+const SPECS = globSync('e2e/**/*.spec.ts', { cwd: root }).map(path => path.replaceAll('\\', '/'))
 
 interface DocumentedCommand {
   text: string
@@ -112,11 +112,11 @@ describe('commands quoted in the documentation’s sentences', () => {
     expect(named.length).toBeGreaterThan(0)
   })
 
-  it('select only end-to-end tests that exist', () => {
+  it('select only specs that exist', () => {
     const named = pages.flatMap(([, markdown]) =>
-      [...markdown.matchAll(/test:e2e -- -t "([^"]+)"/g)].map(match => match[1]!)
+      [...markdown.matchAll(/npm run test:[^`\n]* (e2e\/[\w/.]+)/g)].map(match => match[1]!)
     )
-    expect(named.filter(name => !SPECS.some(spec => spec.includes(name)))).toEqual([])
+    expect(named.filter(name => !SPECS.some(spec => spec.startsWith(name)))).toEqual([])
     expect(named.length).toBeGreaterThan(0)
   })
 })

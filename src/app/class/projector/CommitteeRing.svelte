@@ -33,6 +33,8 @@
   const predecessor = $derived(byKey.get(committee?.change?.from))
   /** Another member than a student, such as a bot, has no face in the class. */
   const faceOf = (student?: ClassStudent) => (student ? avatarAt(student.face ?? student.place) : UNKNOWN_AVATAR)
+
+  const { states } = classText
 </script>
 
 <div
@@ -64,10 +66,7 @@
           </div>
         {/key}
       {:else if showsVotes}
-        <p class="key">
-          <span class="voted"></span>{classText.states.voted}&ensp;<span class="missing"></span
-          >{classText.states.missing}
-        </p>
+        <p class="key"><span class="voted"></span>{states.voted}&ensp;<span class="missing"></span>{states.missing}</p>
       {/if}
     </div>
     <ol>
