@@ -69,7 +69,9 @@ describe('the views of a room with more members than seats (R20)', () => {
   })
 
   it('misses nobody just after it has stopped following, before it can have heard them', () => {
-    const core = queued()
+    // A member that has only just left its seat has heard the validators, and rightly misses a silent one.
+    const hadSeat = ({ rounds, publicKey }: NodeCore) => rounds.setAt(rounds.round - 2)!.weights.has(publicKey.toHex())
+    const core = cluster.cores.findLast(each => statusOf(each).committee?.turn?.stage === 'queued' && !hadSeat(each))!
     vi.spyOn(core, 'isPresent').mockReturnValue(false)
     expect(onlineAgents(core, [], cluster.now, false).size).toBe(MEMBERS)
   })
