@@ -84,7 +84,9 @@ function watchProcess() {
 
 /** Threads and ports take a moment to end. Only libp2p may leave timeouts to run out, such as a handshake's. */
 async function expectNothing(remains: ReturnType<typeof watchProcess>) {
-  expect(remains().timers.filter(stack => !/node:timers.*\n.*node_modules.@?libp2p/.test(stack))).toEqual([])
+  expect(
+    remains().timers.filter(stack => !/node:timers.*\n(.*abort_controller.*\n)*.*node_modules.@?libp2p/.test(stack))
+  ).toEqual([])
   await expect.poll(remains, POLL).toEqual({ threads: 0, timers: [], listeners: [], ports: 0 })
 }
 
