@@ -1,5 +1,6 @@
 /** Tests that Safari's engine keeps the class's cookie on plain http, and returns its student after losing all else. */
 import { describe, expect, it } from 'vitest'
+import { waitFor } from '../support/wait.ts'
 import { CLASS_MS, PhoneClass } from './support/phoneClass.ts'
 
 /** Runs in a page of the site that has no node. It deletes what Safari does after seven days without a visit. */
@@ -29,6 +30,12 @@ describe('a WebKit phone in the next lesson', () => {
 
     await phone.open(`${origin}/healthz`)
     await phone.run(wipeStorage)
+    // The place counts as in use for some seconds, in which a new page would ask before it takes it.
+    const ownPlace = async () => {
+      await phone.open(`${origin}/api/class?arrival`)
+      return JSON.parse(await phone.run(() => document.body.innerText)).arrival.student
+    }
+    await waitFor('the place to be vacant', ownPlace, place => place?.isPresent === false, CLASS_MS)
     await room.teach({ kind: 'lesson' })
     await phone.open(`${origin}/`)
     await phone.waitForText(/You have joined as Wendy/, CLASS_MS)
