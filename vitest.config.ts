@@ -27,13 +27,19 @@ const PURE_TESTS = testsIn(
 )
 /** These use sockets, files or a fake IndexedDB. */
 const IO_TESTS = testsIn('server', 'workers', 'src')
+
+const testsWith = (text: RegExp): string[] =>
+  globSync([...PURE_TESTS, ...IO_TESTS], { cwd: import.meta.dirname })
+    .filter(file => text.test(readFileSync(new URL(file, import.meta.url), 'utf8')))
+    .map(file => file.replaceAll('\\', '/'))
+
 /**
  * A test that mocks a module needs a process of its own. In a shared one, the mock misses the modules that
  * earlier files have loaded, and stays in those that later files use.
  */
-const ISOLATED_TESTS = globSync([...PURE_TESTS, ...IO_TESTS], { cwd: import.meta.dirname })
-  .filter(file => /^\s*vi\.(mock|doMock)\(/m.test(readFileSync(new URL(file, import.meta.url), 'utf8')))
-  .map(file => file.replaceAll('\\', '/'))
+const ISOLATED_TESTS = testsWith(/^\s*vi\.(mock|doMock)\(/m)
+/** Vitest would import each of these files only to skip its tests. */
+const SKIPPED_TESTS = process.argv.includes('--tags-filter=!slow') ? testsWith(/^.{0,4}@module-tag slow\b/m) : []
 
 /**
  * Node has a `localStorage` that warns when it is read, and a `sessionStorage` that
@@ -53,7 +59,7 @@ const unitProject = (name: string, include: string[], options: ProjectConfig = {
   extends: true as const,
   test: {
     name,
-    include,
+    include: [...include, ...without(SKIPPED_TESTS)],
     isolate: false,
     maxWorkers: WORKERS,
     // A simulation allocates mostly short-lived objects, so a large young generation means fewer collections.

@@ -20,7 +20,7 @@ const BLOCKS_MS = 60_000
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
 
-describe('a room of three tabs and a server', { tags: 'quick' }, () => {
+describe('a room of three tabs and a server', () => {
   let server: RunningServer
   const contexts: BrowserContext[] = []
   const tabs: Page[] = []
@@ -184,7 +184,7 @@ describe('a room of three tabs and a server', { tags: 'quick' }, () => {
     }))
 })
 
-describe('a class', { tags: 'quick' }, () => {
+describe('a class', () => {
   let server: RunningServer
   let room: Classroom | undefined
 
@@ -214,7 +214,7 @@ describe('a class', { tags: 'quick' }, () => {
     }))
 })
 
-describe('the lab', { tags: 'quick' }, () => {
+describe('the lab', () => {
   const visit = withoutServer()
 
   it('runs from a static host, and simulates a network partition in which neither side has a quorum', () =>
