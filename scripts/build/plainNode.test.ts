@@ -1,4 +1,7 @@
-/** Vitest and Vite accept imports that Node refuses, such as `?raw` or JSON without its attribute. */
+/**
+ * Vitest and Vite accept imports that Node refuses, such as `?raw` or JSON without its attribute.
+ * @module-tag slow
+ */
 import { spawnSync } from 'node:child_process'
 import { globSync, mkdtempDisposableSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import type { Network, NetworkHandlers } from '#node/ports'
 import { networkContract } from '../contract/networkContract.ts'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it, vi } from 'vitest'
 import { generateKeyPairFromSeed } from '@libp2p/crypto/keys'
 import type { Delivery, LinkTransport, Network, NetworkHandlers, Verdict } from '#node/ports'

@@ -1,6 +1,7 @@
 /**
  * Tests proofs of blocks that are neither in memory nor among the state's recent records. They come
  * from the store, or from peers if the store has pruned them.
+ * @module-tag slow
  */
 import { beforeAll, describe, expect, it } from 'vitest'
 import { toHex } from '#core/encoding/bytes'
