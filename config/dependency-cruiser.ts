@@ -210,6 +210,8 @@ const APP_FOLDERS = [
     'i18n',
     'session',
     'ui',
+    // Making, finding and managing a server's rooms.
+    'rooms',
     // The parts of the product.
     'room',
     'testnet',

@@ -3,7 +3,7 @@
   import { classText } from '#app/i18n/class/classroom'
   import { teacherText } from '#app/i18n/class/teacherScreen'
   import type { SendCommand } from '../classClient.svelte.ts'
-  import { BLOCK_INTERVALS_MS } from './blockIntervals.ts'
+  import { BLOCK_INTERVALS_MS } from '#shared/rooms/roomSettings'
 
   /** Tells the teacher that the room keeps dropping voters, and offers slower blocks. */
   let { board, sendCommand }: { board: ClassBoard; sendCommand: SendCommand } = $props()

@@ -3,7 +3,7 @@
   import { classText } from '#app/i18n/class/classroom'
   import { FAMILIES } from '#app/i18n/room/families'
   import { describeRules } from '#app/ui/familyText'
-  import { BLOCK_INTERVALS_MS } from './blockIntervals.ts'
+  import { BLOCK_INTERVALS_MS } from '#shared/rooms/roomSettings'
   import type { SendCommand } from '../classClient.svelte.ts'
   import { Mirror } from './mirror.svelte.ts'
 

@@ -1,0 +1,3 @@
+export const roomsClientText = {
+  unreachable: 'The server does not answer. Check your connection, and try again.'
+}
