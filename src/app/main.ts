@@ -28,7 +28,7 @@ import { openClass } from './session/openClass.svelte.ts'
 import { openRtcWire } from './session/rtcWire.ts'
 import { suspendsHiddenPages } from './session/node/hiddenPages.ts'
 import { Session } from './session/session.svelte.ts'
-import { browserStorage } from './session/browserStorage.ts'
+import { browserStorage, originStorage } from './session/browserStorage.ts'
 import { Settings } from './session/settings.svelte.ts'
 import { rulesFromQuery, seedFromQuery } from './session/simulation/simState.svelte.ts'
 import { ignoreRepeatedPresses } from './ui/repeatedPresses.ts'
@@ -62,7 +62,7 @@ showUncaughtErrors({ hasLoadBanner: !isClassPage })
 addEventListener('hashchange', takeInvitation)
 const mayBeNewAgent = takeNewAgentMark()
 const storage = browserStorage()
-const settings = new Settings(storage, location.search, browserStorage('sessionStorage'))
+const settings = new Settings(storage, location.search, browserStorage('sessionStorage'), originStorage())
 const askServer = createBootstrap(declaredServer(), location.protocol === 'https:')
 const session = new Session({
   backend: workerBackend,

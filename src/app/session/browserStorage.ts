@@ -2,15 +2,29 @@
  * Stores the user's preferences and drafts as JSON in Web Storage, never consensus data or keys. If
  * storage is denied or full, the app still works and values last until the tab closes.
  */
+import { roomInPath } from '#shared/rooms/roomInPath'
+import { roomStorage, storedKey } from './roomStorage.ts'
 
-/**
- * Returns the storage, or null if the browser denies it, in which case even reading the property
- * throws.
- * @param kind `sessionStorage` is private to this tab
- */
-export function browserStorage(kind: 'localStorage' | 'sessionStorage' = 'localStorage'): Storage | null {
+/** `sessionStorage` is private to this tab. */
+type StorageKind = 'localStorage' | 'sessionStorage'
+
+/** Drafts that could not be saved are held by the identity of their storage, so each kind has one view. */
+const roomViews: Partial<Record<StorageKind, Storage>> = {}
+
+/** Returns the path of the folder that holds this page, which identifies its room. */
+export const pageFolder = (): string => ('location' in globalThis ? location.pathname.replace(/[^/]*$/, '') : '/')
+
+/** Returns the storage as this page's room sees it, or null if the browser denies it. */
+export function browserStorage(kind: StorageKind = 'localStorage'): Storage | null {
+  const storage = originStorage(kind)
+  if (storage === null || roomInPath(pageFolder()).name === null) return storage
+  return (roomViews[kind] ??= roomStorage(storage, pageFolder()))
+}
+
+/** Returns the storage of all rooms, or null if the browser denies it, in which case even reading the property throws. */
+export function originStorage(kind: StorageKind = 'localStorage'): Storage | null {
   try {
-    return globalThis[kind]
+    return globalThis[kind] ?? null
   } catch {
     return null
   }
@@ -51,12 +65,12 @@ export function saveFields(storage: Storage | null, key: string, fields: object)
 }
 
 /**
- * Calls `listener` when another tab writes to `key`.
+ * Calls `listener` when another tab writes to `key`, in this room's storage or in the origin's.
  * @returns a function that unsubscribes
  */
 export function onStorageChange(key: string, listener: () => void): () => void {
   const onStorage = (event: StorageEvent): void => {
-    if (event.key === key) listener()
+    if (event.key === key || event.key === storedKey(pageFolder(), key)) listener()
   }
   if ('addEventListener' in globalThis) addEventListener('storage', onStorage)
   return () => removeEventListener('storage', onStorage)

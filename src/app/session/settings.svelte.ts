@@ -105,6 +105,8 @@ const DEFAULTS: Stored = {
 const PER_TAB_KEYS = ['wasNode', 'room', 'name', 'transports', 'role', 'place', 'beforeTestnet'] as const
 /** Settings that all tabs share. */
 const SHARED_KEYS = ['theme', 'shortcuts', 'announcements', 'guided'] as const
+/** Settings that apply in every room of the origin. */
+const PREFERENCE_KEYS = [...SHARED_KEYS, 'simulated'] as const
 
 const pick = (from: object, names: readonly string[]): object =>
   Object.fromEntries(Object.entries(from).filter(([name]) => names.includes(name)))
@@ -126,26 +128,34 @@ export class Settings {
   beforeTestnet = DEFAULTS.beforeTestnet
   readonly #storage: Storage | null
   readonly #tabStorage: Storage | null
+  readonly #originStorage: Storage | null
 
   /**
-   * @param storage `localStorage`, or null if access is denied
+   * @param storage the room's `localStorage`, or null if access is denied
    * @param search `location.search`; `?transports=tab,relay` and `?role=light` override the stored
    *   values, and `?identity=` names the stored identity that a new tab takes
    * @param tab `sessionStorage`, or null if access is denied
+   * @param origin the `localStorage` that all rooms share
    */
-  constructor(storage: Storage | null, search: string, tab: Storage | null = null) {
+  constructor(storage: Storage | null, search: string, tab: Storage | null = null, origin = storage) {
+    this.#originStorage = origin
     this.#storage = storage
     this.#tabStorage = tab
     const stored = parseSettings({
-      ...loadFields(storage, STORAGE_KEY),
+      ...this.#load(),
       ...pick(loadFields(tab, STORAGE_KEY), PER_TAB_KEYS)
     })
-    onStorageChange(STORAGE_KEY, () => this.#followOtherTab(parseSettings(loadFields(storage, STORAGE_KEY))))
+    onStorageChange(STORAGE_KEY, () => this.#followOtherTab(parseSettings(this.#load())))
     Object.assign(this, stored)
     this.transports = transportsFromQuery(search) ?? stored.transports
     const query = new URLSearchParams(search)
     this.role = parseRole(query.get('role')) ?? stored.role
     this.place ??= query.get('identity')
+  }
+
+  #load(): Record<string, unknown> {
+    const preferences = pick(loadFields(this.#originStorage, STORAGE_KEY), PREFERENCE_KEYS)
+    return { ...loadFields(this.#storage, STORAGE_KEY), ...preferences }
   }
 
   #followOtherTab(latest: Stored): void {
@@ -159,6 +169,8 @@ export class Settings {
   change(changes: Partial<Stored>): void {
     Object.assign(this, changes)
     saveFields(this.#storage, STORAGE_KEY, { ...changes, place: undefined })
+    const preferences = pick(changes, PREFERENCE_KEYS)
+    if (Object.keys(preferences).length > 0) saveFields(this.#originStorage, STORAGE_KEY, preferences)
     saveFields(this.#tabStorage, STORAGE_KEY, pick(changes, PER_TAB_KEYS))
   }
 
