@@ -6,7 +6,7 @@
   import { copyText } from '#app/ui/clipboard'
   import { urlOfAddress } from '../address/classAddress.ts'
   import type { SendCommand } from '../classClient.svelte.ts'
-  import Confirmation from './Confirmation.svelte'
+  import Confirmation from '#app/ui/Confirmation.svelte'
 
   interface Props {
     invitation: ClassInvitation

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { rosterText } from '#app/i18n/class/roster'
-  import Confirmation from './Confirmation.svelte'
+  import Confirmation from '#app/ui/Confirmation.svelte'
 
   /** Asks before all that the host keeps of a student is deleted. */
   let { name, onyes, onno }: { name: string; onyes: () => unknown; onno: () => void } = $props()

@@ -3,7 +3,7 @@
   import { questionText } from '#app/i18n/class/questions'
   import { rosterText } from '#app/i18n/class/roster'
   import type { ClassClient, SendCommand } from '../classClient.svelte.ts'
-  import Confirmation from './Confirmation.svelte'
+  import Confirmation from '#app/ui/Confirmation.svelte'
   import EraseFromGroup from './EraseFromGroup.svelte'
   import type { PastGroup } from './pastGroups.ts'
 

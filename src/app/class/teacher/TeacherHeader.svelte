@@ -6,7 +6,7 @@
   import type { ClassClient, SendCommand } from '../classClient.svelte.ts'
   import { attendanceText, voterCountText } from '../classStatus.ts'
   import ClassCode from './ClassCode.svelte'
-  import Confirmation from './Confirmation.svelte'
+  import Confirmation from '#app/ui/Confirmation.svelte'
   import TeacherPhoneCode from './TeacherPhoneCode.svelte'
 
   /** The top of the teacher's screen: who is here, how to join, and the steps from one lesson or group to the next. */

@@ -3,7 +3,7 @@ import type { ClassBoard, ClassStudent } from '#shared/classroom/classroom'
 import type { GroupStudent } from '#shared/classroom/group'
 import type { Hex } from '#shared/hex'
 import { isHall, MAX_LISTED_STUDENTS } from '#shared/classroom/hall'
-import { searchByName } from './nameSearch.ts'
+import { searchByName } from '#app/ui/nameSearch'
 
 export interface StudentRow {
   publicKey: Hex

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
   import type { Snippet } from 'svelte'
-  import { returnFocus } from '#app/ui/returnFocus'
+  import { returnFocus } from './returnFocus.ts'
 
   interface Props {
     /** Names the step for a screen reader. */
@@ -13,7 +13,7 @@
     onno: () => void
     children: Snippet
   }
-  /** Asks the teacher to confirm a step. It takes the focus, and gives it back to the control that opened it. */
+  /** Asks the user to confirm a step. It takes the focus, and gives it back to the control that opened it. */
   let { name, labels, isDestructive = false, onyes, onno, children }: Props = $props()
   const opener = document.activeElement
   let box: HTMLElement
