@@ -14,6 +14,7 @@
   import { Router } from './session/navigation/router.svelte.ts'
   import type { Session } from './session/session.svelte.ts'
   import Dialog from './ui/Dialog.svelte'
+  import Brand from './shell/Brand.svelte'
   import Nav from './shell/Nav.svelte'
   import ScreenBoundary from './ui/ScreenBoundary.svelte'
   import SectionTabs from './shell/SectionTabs.svelte'
@@ -135,10 +136,6 @@
   $effect(() => {
     app.announcer.paused = !session.settings.announcements
   })
-  $effect(() => {
-    if (session.settings.theme === 'auto') delete document.documentElement.dataset.theme
-    else document.documentElement.dataset.theme = session.settings.theme
-  })
   $effect(() =>
     updateTitleAndFavicon(
       document,
@@ -164,14 +161,7 @@
 <a class="skip" href="#main" onclick={event => (event.preventDefault(), main.focus())}>{commonText.skip}</a>
 <header class="head">
   <div class="bar">
-    <a class="brand" href="#/" translate="no">
-      <svg viewBox="0 0 32 32" aria-hidden="true">
-        <circle cx="16" cy="17" r="12" />
-        <path d="M16 17V9M16 17l5 3" />
-        <rect x="11.5" y="0.8" width="9" height="7.4" rx="2" />
-      </svg>
-      {commonText.title}
-    </a>
+    <Brand />
     <Nav />
     <button
       class="button plain icon"
@@ -302,31 +292,6 @@
     max-width: var(--page);
     margin-inline: auto;
     padding-inline: var(--gap-4);
-  }
-  .brand {
-    display: flex;
-    align-items: center;
-    gap: var(--gap-2);
-    min-height: var(--target);
-    margin-inline-end: auto;
-    color: var(--text);
-    font-size: var(--step-1);
-    font-weight: 750;
-    letter-spacing: -0.02em;
-    text-decoration: none;
-  }
-  .brand svg {
-    width: 30px;
-    height: 30px;
-    fill: none;
-    stroke: currentColor;
-    stroke-width: 2.4;
-    stroke-linecap: round;
-  }
-  .brand rect {
-    fill: var(--accent);
-    stroke: var(--card);
-    stroke-width: 1.5;
   }
   main {
     max-width: var(--page);

@@ -19,6 +19,7 @@ import { showUncaughtErrors } from './shell/errorNotice.ts'
 import { showServerWaits } from './shell/serverWaitNotice.ts'
 import { createConsoleApi, type QuorumbleConsole } from './session/consoleApi.ts'
 import { supportPrinting } from './shell/printing.ts'
+import { pageKindOf } from './session/navigation/pageKind.ts'
 import { repairHash } from './session/navigation/repairHash.ts'
 import { takeNewAgentMark } from './session/navigation/newAgentLink.ts'
 import { parseRoute } from './session/navigation/routes.ts'
@@ -55,10 +56,9 @@ async function askForClass(): Promise<ClassPresence> {
 }
 
 takeInvitation()
-// The projector view and the teacher's screen do not run a node.
-const isClassRoute = () => repairHash(location.hash).path.startsWith('/class')
-const isClassPage = isClassRoute()
-showUncaughtErrors({ hasLoadBanner: !isClassPage })
+const pageKind = pageKindOf(location.hash)
+const isApp = pageKind === 'app'
+showUncaughtErrors({ hasLoadBanner: isApp })
 addEventListener('hashchange', takeInvitation)
 const mayBeNewAgent = takeNewAgentMark()
 const storage = browserStorage()
@@ -92,7 +92,7 @@ showServerWaits()
 supportPrinting()
 ignoreRepeatedPresses(window)
 const target = document.body
-onhashchange = () => isClassRoute() !== isClassPage && location.reload()
+onhashchange = () => pageKindOf(location.hash) !== pageKind && location.reload()
 // A static host cannot refuse frames with a header, so the page leaves them itself. The embedded
 // view shows the lab and the lessons, and offers a new tab for everything else.
 const isFramed = window.top !== window.self
@@ -102,7 +102,7 @@ const isFramed = window.top !== window.self
 const { screen } = parseRoute(location.hash)
 const resumesNode = settings.wasNode && screen !== 'room' && !location.hash.includes('returning-as=')
 /** A whole class shares one Wi-Fi, so a student's page downloads only what it shows. */
-const isStudentsPage = (wasServedToClass() || openClass.isAwaited) && screen === 'now' && !isClassPage
+const isStudentsPage = (wasServedToClass() || openClass.isAwaited) && screen === 'now' && isApp
 
 /**
  * The longest wait for the first paint before the node or simulation starts anyway. A tab may never
@@ -116,8 +116,9 @@ let hasStarted = false
 function start(simulate: () => Promise<void>): void {
   if (hasStarted) return
   hasStarted = true
-  registerOfflineWorker()
-  if (!isClassPage) void (resumesNode ? session.tab.joinAgain(mayBeNewAgent) : simulate())
+  // Storing the page involves asking the room about its class, which would wake the room.
+  if (pageKind !== 'rooms') registerOfflineWorker()
+  if (isApp) void (resumesNode ? session.tab.joinAgain(mayBeNewAgent) : simulate())
   void import('./shell/browserTranslation.ts').then(({ supportBrowserTranslation }) =>
     supportBrowserTranslation(document.body, () =>
       [...session.node.agents, ...session.sim.agents].map(({ name }) => name)
@@ -151,9 +152,13 @@ async function openOnJoinForm(): Promise<void> {
 if (isFramed) location.replace(`embed.html${location.search}${location.hash}`)
 else if (isStudentsPage && !resumesNode) void openOnJoinForm()
 else {
-  if (isClassPage)
+  if (pageKind === 'class')
     void import('./class/ClassPage.svelte').then(({ default: ClassPage }) =>
       mount(ClassPage, { target, props: { hash: repairHash(location.hash).path } })
+    )
+  else if (pageKind === 'rooms')
+    void import('./shell/RoomsPage.svelte').then(({ default: RoomsPage }) =>
+      mount(RoomsPage, { target, props: { session } })
     )
   else mount(App, { target, props: { session } })
   startAfterPaint()

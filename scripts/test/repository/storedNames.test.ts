@@ -31,7 +31,7 @@ const BROWSER_KEYS = words(`
   class.halves class.name class.named class.offer
   displayName extraNodes goals guide heldBack hidden-memes labDrafts
   lessonPlaces lessons levels meme-draft practice protocolDraft. receipts rooms settings testnet work.`)
-const BROWSER_KEY_PREFIXES = words('quorumble.class. quorumble.questions. quorumble/library/')
+const BROWSER_KEY_PREFIXES = words('quorumble.class. quorumble.questions. quorumble.rooms. quorumble/library/')
 const DATABASES = ["DATABASE = 'quorumble'", "'quorumble-channels'", '`quorumble/${networkId.', '`quorumble-outbox/${']
 const OTHER_OBJECT_STORES = words('settings networks leases runs channels entries heads')
 const FILE_NAMES = words('apps.json class.json class-match.json results.json testnet.json grading-seeds.csv')

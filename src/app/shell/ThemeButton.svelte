@@ -12,6 +12,10 @@
     dark: 'M20 14.5A8.5 8.5 0 0 1 9.5 4a8.5 8.5 0 1 0 10.5 10.5Z'
   }
   const theme = $derived(session.settings.theme)
+  $effect(() => {
+    if (theme === 'auto') delete document.documentElement.dataset.theme
+    else document.documentElement.dataset.theme = theme
+  })
 
   function change() {
     session.settings.change({ theme: NEXT[theme] })

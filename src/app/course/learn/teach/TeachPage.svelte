@@ -1,5 +1,7 @@
 <script lang="ts">
   import { teachText as text } from '#app/i18n/learn/teach'
+  import MakeRoomOffer from '#app/rooms/making/MakeRoomOffer.svelte'
+  import { declaredServer } from '#app/session/declaredServer'
   import CopyButton from '#app/ui/CopyButton.svelte'
   import NoBreakText from '#app/ui/NoBreakText.svelte'
   import SegmentedControl from '#app/ui/SegmentedControl.svelte'
@@ -15,6 +17,9 @@
   <header class="stack wide">
     <h1 tabindex="-1">{text.heading}</h1>
     <p class="lead">{text.lead}</p>
+    {#if declaredServer().kind === 'own'}
+      <div class="offer stack"><MakeRoomOffer /></div>
+    {/if}
   </header>
   <section class="card stack wide" aria-labelledby="teach-steps">
     <div class="flow apart">
@@ -63,6 +68,11 @@
   }
   header {
     grid-column: 1 / -1;
+  }
+  /* Holds the button's place until the server has answered. */
+  .offer {
+    align-items: center;
+    min-height: var(--target);
   }
   li {
     display: grid;

@@ -1,0 +1,22 @@
+<script lang="ts">
+  import { roomsPageText as text } from '../i18n/rooms/roomsPage.ts'
+  import MakeRoomOffer from './making/MakeRoomOffer.svelte'
+  import MyRooms from './MyRooms.svelte'
+
+  /** The rooms that this browser owns or has joined, and the way to a new one. */
+  let { hasServer, hasDeleted }: { hasServer: boolean; hasDeleted: boolean } = $props()
+</script>
+
+<div class="column stack far">
+  <h1 tabindex="-1">{text.heading}</h1>
+  {#if hasDeleted}<p class="card" role="status">{text.deleted}</p>{/if}
+  {#if hasServer}<MakeRoomOffer />{/if}
+  <MyRooms />
+</div>
+
+<style>
+  .column {
+    width: min(100%, 44rem);
+    margin-inline: auto;
+  }
+</style>

@@ -1,0 +1,37 @@
+<script lang="ts">
+  import { makeRoomText as text } from '#app/i18n/rooms/makeRoom'
+  import { pageServer } from '../pageAddress.ts'
+  import { ROOMS_HREFS } from '../roomsRoutes.ts'
+  import RevokedLink from './RevokedLink.svelte'
+  import { askPermission, forgetMakerLink } from './roomMaker.ts'
+
+  /** Offers to make a room if this browser may, and otherwise says how to get a link. It needs the page's own server. */
+  const server = pageServer()
+  let asking = $state.raw(askPermission(server))
+
+  function forget() {
+    forgetMakerLink(server)
+    asking = askPermission(server)
+  }
+</script>
+
+{#await asking then permission}
+  {#if permission.ok}
+    {const { hasRevokedLink, maker } = $derived(permission.value)}
+    {#if hasRevokedLink}<RevokedLink onforget={forget} />{/if}
+    {#if maker !== null}
+      <p class="flow">
+        <a class="button primary" href="{server.pathname}{ROOMS_HREFS.new}">{text.heading}</a>
+        <span class="muted">{text.offer}</span>
+      </p>
+    {:else if !hasRevokedLink}
+      <p class="muted">{text.needsLink}</p>
+    {/if}
+  {/if}
+{/await}
+
+<style>
+  .flow {
+    column-gap: var(--gap-3);
+  }
+</style>

@@ -1,0 +1,7 @@
+/** The addresses of this page's room and of its server. */
+import { roomInPath } from '#shared/rooms/roomInPath'
+import { pageFolder } from '../session/browserStorage.ts'
+
+export const pageRoom = (): URL => new URL(location.origin + pageFolder())
+
+export const pageServer = (): URL => new URL(location.origin + roomInPath(pageFolder()).server)
