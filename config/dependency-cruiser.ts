@@ -178,11 +178,14 @@ const SERVER_FOLDERS = [
   'api',
   'threads',
   'room',
-  // The machine's addresses, and the port in front of a room.
+  // The machine's addresses, the server's rooms, and the port in front of them.
   'address',
+  'backup',
+  'rooms/stored',
+  'rooms',
+  'rooms/api',
   'listener',
   // The rest of what the library and the commands do.
-  'backup',
   'peer',
   'testnet',
   'submissions',

@@ -20,7 +20,7 @@ import { scaledTimeout } from '#scripts/test/timeouts'
 import { AdvertisedAddress } from './address/advertisedAddress.ts'
 import { HostedApps, newApp } from './apps/hostedApps.ts'
 import { ClassFile } from './classroom/classFile.ts'
-import { loadOrCreateTeacherSecret } from './classroom/teacherSecret.ts'
+import { teacherSecretIn } from './classroom/teacherSecret.ts'
 import { TableFile } from './grading/tableFile.ts'
 import { copyPage } from './cli/copyPage.ts'
 import { startNode, startTestnet } from './library/library.ts'
@@ -109,9 +109,9 @@ describe.skipIf(!hasSmallDisks())('on a disk that fills and is freed', () => {
     const errors = printedErrors()
     const disk = await testDisk(1)
     disk.fill()
-    await expect(loadOrCreateTeacherSecret(disk.path)).rejects.toThrow(DISK_FULL)
+    await expect(teacherSecretIn(disk.path).loadOrCreate()).rejects.toThrow(DISK_FULL)
     disk.free()
-    expect(await loadOrCreateTeacherSecret(disk.path)).toBe(textOf(disk.path, 'teacher').trim())
+    expect(await teacherSecretIn(disk.path).loadOrCreate()).toBe(textOf(disk.path, 'teacher').trim())
     expect(errors).toEqual([])
   })
 

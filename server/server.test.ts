@@ -8,7 +8,7 @@ import { replayRecording } from './cli/replay.ts'
 import { startServer } from './listener/server.ts'
 import { openStore } from './data/openStore.ts'
 import type { OpenNode } from './room/roomHost.ts'
-import { isSameSecret } from './classroom/teacherSecret.ts'
+import { isSameSecret } from './data/secretFile.ts'
 import { FakeNode } from './testing/fakeNode.ts'
 import { consoleReporter } from '#platform/server/output'
 

@@ -119,6 +119,10 @@ export interface RoomOptions {
   legacyPassphrases?: readonly string[]
   /** Remove the passphrase and store the key unencrypted. */
   openKey: boolean
+  /** Whether the room has slept since its newest block, whose age then says nothing about the clock. */
+  hasSlept?: boolean
+  /** Whether the server is waking the room. The operator has then had the notices about its options, or gave none. */
+  isWaking?: boolean
 }
 
 /** Adds the options of the port, and of the commands that run instead of the server. */
@@ -129,6 +133,12 @@ export interface ServerOptions extends RoomOptions {
   publicUrl?: string | undefined
   /** Print the teacher's address and exit. */
   printsTeacherUrl?: boolean | undefined
+  /** Print the operator's link and exit. */
+  printsOperatorUrl?: boolean | undefined
+  /** Whether any visitor may make a room. */
+  visitorsMakeRooms: boolean
+  /** How long a room stays awake while nobody uses it, or null if rooms never sleep. */
+  sleepAfterMs: number | null
   /** Further host names under which the class is served over plain http. */
   allowedHosts?: readonly string[]
   /**

@@ -6,6 +6,9 @@ import type { ApiFailure } from '#shared/apiResult'
  */
 export class StartError extends Error {}
 
+/** A room's stored data is missing or cannot be read. No option is at fault, so the server's other rooms can run. */
+export class DamageError extends StartError {}
+
 /** Keeps a failure's code, for the programs that start a node through the library. */
 export const startErrorOf = ({ code, message }: Omit<ApiFailure, 'ok'>): StartError =>
   Object.assign(new StartError(message), { code })

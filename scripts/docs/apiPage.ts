@@ -93,11 +93,11 @@ export async function collectApiExamples(
     const values: Record<string, string> = { '<key>': agent, '<id>': ids[0]!, '<app>': apps.items[0].id }
     const request = async (endpoint: Endpoint, path = endpoint.example): Promise<ApiExample> => {
       const isSubmission = endpoint.id === 'submitTransaction'
-      const message = endpoint.id === 'sendAppCommand' ? { kind: 'list' } : { teacher: server.secret }
+      const message = endpoint.id === 'sendAppCommand' ? { kind: 'list' } : { teacher: server.secret! }
       const body = isSubmission ? await signRegistration(networkId) : JSON.stringify(message)
       const response = await fetch(
         url + path.replace(/<.*>/, name => values[name]!),
-        endpoint.method === 'POST' ? { method: 'POST', body, headers: { [CREDENTIAL_HEADER]: server.secret } } : {}
+        endpoint.method === 'POST' ? { method: 'POST', body, headers: { [CREDENTIAL_HEADER]: server.secret! } } : {}
       )
       const type = response.headers.get('content-type')!.split(';')[0]!
       const text = type === EVENTS ? await firstEventData(response) : await response.text()

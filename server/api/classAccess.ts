@@ -27,6 +27,8 @@ const BAD_HOST: ApiError = { code: 'bad-host', message: 'The Host header is not 
 export interface ClassAccessInit {
   /** The host names that the operator has declared as this server's. */
   hosts: readonly string[]
+  /** The names that the teacher has used so far. */
+  teacherHosts?: Set<string>
   isFromTeacher: (request: IncomingMessage) => Promise<boolean>
   report: Reporter
 }
@@ -34,11 +36,12 @@ export interface ClassAccessInit {
 export class ClassAccess {
   private readonly init: ClassAccessInit
   readonly #hosts: ReadonlySet<string>
-  readonly #teacherHosts = new Set<string>()
+  readonly #teacherHosts: Set<string>
   readonly #loggedHosts = new Set<string>()
 
   constructor(init: ClassAccessInit) {
     this.init = init
+    this.#teacherHosts = init.teacherHosts ?? new Set()
     this.#hosts = new Set(init.hosts.map(canonicalName))
   }
 

@@ -17,6 +17,7 @@ import type { Endpoint } from '../http/endpoints.ts'
 import { askToReconnect, wantsEvents } from '../http/eventStreams.ts'
 import { createNodeRoutes } from './nodeRoutes.ts'
 import { logServerError, sendError, sendJson, sendParts } from '../http/responses.ts'
+import type { Handler } from '../http/site.ts'
 import type { Reporter } from '../reporter.ts'
 
 /**
@@ -24,12 +25,6 @@ import type { Reporter } from '../reporter.ts'
  * fires several times per second, so a gap this long means that the node hangs.
  */
 export const MAX_TICK_AGE_MS = 10_000
-
-/**
- * Handles requests that are not for static files.
- * @returns false if the handler does not serve this path
- */
-export type Handler = (request: IncomingMessage, response: ServerResponse, path: string) => Promise<boolean>
 
 export interface HttpApiInit {
   /** Returns null until the node has started. */

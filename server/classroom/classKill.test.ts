@@ -10,7 +10,7 @@ import { scaledTimeout } from '#scripts/test/timeouts'
 import { findFreePort } from '#platform/server/freePort'
 import { scratchFolder } from '../testing/released.ts'
 import { classAt } from '../testing/servedClass.ts'
-import { readTeacherSecret } from './teacherSecret.ts'
+import { teacherSecretIn } from './teacherSecret.ts'
 
 const STUDENTS = 300
 const AUTHORS = 20
@@ -28,7 +28,7 @@ async function startProcess(folder: string) {
   let output = ''
   server.stdout.on('data', chunk => (output += chunk))
   await expect.poll(() => output, { timeout: scaledTimeout(60_000) }).toContain('Press Ctrl-C to stop.')
-  return { ...classAt(port, await readTeacherSecret(data)), kill }
+  return { ...classAt(port, await teacherSecretIn(data).require()), kill }
 }
 
 const askMatch = (room, role: string, credential: string, request: object) =>

@@ -6,8 +6,9 @@
 import type { IncomingHttpHeaders } from 'node:http'
 import { parseCookie, stringifySetCookie } from 'cookie'
 import type { Hex } from '#shared/hex'
+import { isSameSecret } from '../data/secretFile.ts'
 import { requestedAddress } from '../http/requestAddress.ts'
-import { derivedSecret, isSameSecret } from './teacherSecret.ts'
+import { derivedSecret } from './teacherSecret.ts'
 
 /** 400 days, which is the longest that browsers keep a cookie. Each greeting renews it. */
 const COOKIE_LIFETIME_SECONDS = 400 * 24 * 3600

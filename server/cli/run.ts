@@ -12,7 +12,7 @@ import { StartError } from '../startError.ts'
 import { iceServerNotice } from '../node/iceServers.ts'
 import { startServer } from '../listener/server.ts'
 import type { OpenNode } from '../room/roomHost.ts'
-import { printTeacherUrl } from './terminal/teacherUrl.ts'
+import { printSecretLink } from './terminal/secretLink.ts'
 import { addressChange, banner } from './terminal/terminal.ts'
 import type { Terminal } from './terminal/terminal.ts'
 import { version } from '../packageFiles.ts'
@@ -30,7 +30,8 @@ export async function run(openNode: OpenNode, dataDirectory: string | null = DEF
     const given = readOptions(args, process.env, dataDirectory)
     if (given === null) return console.log(HELP.replace(DEFAULT_DATA_DIRECTORY, dataDirectory ?? 'none'))
     warnOfIgnoredVariables({ name: null, flags: SERVER_FLAGS, args }, process.env)
-    if (given.printsTeacherUrl) return printTeacherUrl(given)
+    if (given.printsTeacherUrl) return printSecretLink(given, 'teacher')
+    if (given.printsOperatorUrl) return printSecretLink(given, 'operator')
     const options = await actAsOwner(given, import.meta.dirname)
     if (options.replay !== null || options.transfer !== null)
       onShutdown(() => Promise.reject(new StartError('The command was stopped before it had finished.')))

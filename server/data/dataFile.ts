@@ -7,7 +7,7 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import type { Result } from '#core/result'
 import { PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
-import { StartError } from '../startError.ts'
+import { DamageError } from '../startError.ts'
 
 export const REQUIRED_FOLDER = 'required'
 
@@ -27,7 +27,7 @@ const requirementOf = (path: string): string => join(dirname(path), REQUIRED_FOL
 
 /**
  * @returns null if the folder has never had this file
- * @throws StartError if the file is lost or cannot be used
+ * @throws DamageError if the file is lost or cannot be used
  */
 export const readDataFile = <T>(dataDirectory: string, name: DataFileName, parse: Parser<T>): T | null =>
   readStoredFile(join(dataDirectory, name), DATA_FILES[name], parse)
@@ -35,14 +35,14 @@ export const readDataFile = <T>(dataDirectory: string, name: DataFileName, parse
 /**
  * @param contents what the file holds, such as "an offered application"
  * @returns null if there is no such file, and none is required
- * @throws StartError if the file cannot be used, which then stays as it is
+ * @throws DamageError if the file cannot be used, which then stays as it is
  */
 export function readStoredFile<T>(path: string, contents: string, parse: Parser<T>): T | null {
   const requirement = requirementOf(path)
   const isRequired = existsSync(requirement)
-  const refusal = (cause: string): StartError => {
+  const refusal = (cause: string): DamageError => {
     const waiver = isRequired ? `move the file away and delete ${requirement}` : 'move the file away'
-    return new StartError(
+    return new DamageError(
       `${path} holds ${contents}, but ${cause}. Put a readable copy there. To start without it, ${waiver}.`
     )
   }
@@ -53,7 +53,7 @@ export function readStoredFile<T>(path: string, contents: string, parse: Parser<
     const { code } = error as NodeJS.ErrnoException
     if (code !== 'ENOENT') throw refusal(`cannot be read (${code})`)
     if (!isRequired) return null
-    throw new StartError(
+    throw new DamageError(
       `${path} held ${contents}, but is missing. Put it back, or import a backup. To start without it, delete ${requirement}.`
     )
   }

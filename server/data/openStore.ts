@@ -6,7 +6,7 @@ import { watermarkFileName } from '#node/storage/watermarkFileName'
 import { openLevelStore } from '#platform/server/levelStore'
 import { watermarksInFolder } from '#platform/server/watermarkFiles'
 import type { RoomOptions } from '../serverOptions.ts'
-import { StartError } from '../startError.ts'
+import { DamageError, StartError } from '../startError.ts'
 import { reopenRoom, setRoomAside, storeDirectory, WATERMARKS_FOLDER } from './dataDirectory.ts'
 import { refuseLostDatabase } from './lostDatabase.ts'
 import type { Reporter } from '../reporter.ts'
@@ -31,6 +31,6 @@ export async function openStore(options: RoomOptions, report: Reporter, isImport
     )
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
-    throw new StartError(error.code === 'damaged' ? `${error.message} ${START_AFRESH}` : error.message)
+    throw error.code === 'damaged' ? new DamageError(`${error.message} ${START_AFRESH}`) : new StartError(error.message)
   }
 }

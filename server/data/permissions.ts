@@ -7,7 +7,16 @@ import { storeDirectory, WATERMARKS_FOLDER } from './dataDirectory.ts'
 import { DATA_FILE_NAMES, REQUIRED_FOLDER } from './dataFile.ts'
 
 /** What every start uses. The folder may also hold the operator's own files, or `lost+found`. */
-const ENTRIES = ['lock', WATERMARKS_FOLDER, REQUIRED_FOLDER, 'offers', 'teacher', 'address', ...DATA_FILE_NAMES]
+const ENTRIES = [
+  'lock',
+  WATERMARKS_FOLDER,
+  REQUIRED_FOLDER,
+  'offers',
+  'teacher',
+  'operator',
+  'address',
+  ...DATA_FILE_NAMES
+]
 
 /** @throws StartError, which names the first file that the server needs and may not use */
 export function refuseDeniedFiles(dataDirectory: string): void {

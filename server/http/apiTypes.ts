@@ -109,6 +109,14 @@ export interface ApiResponses {
   sendAppCommand: ClassApps
   getClassHistory: ClassFrame[]
   getOpenApi: Record<string, unknown>
-  getHealth: { ok: true; height: number; finalHeight: number; paused: boolean; storage: StorageStatus['state'] }
+  getHealth: {
+    ok: true
+    height: number
+    finalHeight: number
+    paused: boolean
+    storage: StorageStatus['state']
+    /** Set while the room sleeps because nobody uses it. The other fields then say how it was when it fell asleep. */
+    asleep?: true
+  }
   getMetrics: string
 }

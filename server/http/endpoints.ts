@@ -3,6 +3,7 @@
  * docs/openapi.json are generated from it. A test sends each example to a real server.
  */
 import { CREDENTIAL_HEADER } from '#shared/apps/apps'
+import { ROOM_PATH, ROOMS_PATH } from '#shared/rooms/roomsApi'
 import { MAX_ALLIANCES, MAX_MEMES } from '#core/limits'
 import { MAX_REMEMBERED_DROPS } from '#node/runtime/lookups/transactionTracker'
 import type { ApiResponses } from './apiTypes.ts'
@@ -71,7 +72,14 @@ const BOTS_PATH = '/api/practice-nodes'
 export const CLASS_PATH = '/api/class'
 const CLASS_APPS_PATH = '/api/class/apps'
 /** The paths that accept POST requests. */
-export const POST_PATHS: readonly string[] = [SUBMIT_PATH, BOTS_PATH, CLASS_PATH, CLASS_APPS_PATH]
+export const POST_PATHS: readonly string[] = [
+  SUBMIT_PATH,
+  BOTS_PATH,
+  CLASS_PATH,
+  CLASS_APPS_PATH,
+  ROOM_PATH,
+  ROOMS_PATH
+]
 
 export const ENDPOINTS: readonly Endpoint[] = [
   {

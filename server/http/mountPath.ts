@@ -2,6 +2,7 @@
  * Lets the server run below a path of a reverse proxy that does not strip that path. The server is
  * not told the path, so it removes leading segments until one of its own paths remains.
  */
+import { ROOMS_SEGMENT } from '#shared/rooms/roomAddress'
 
 /** A segment of the proxy's path. Dot segments and encoded dots or slashes are never part of it. */
 const MOUNT_SEGMENT = /^(?!\.)(?!.*%(?:2e|2f|5c|00))[\w.~%@+-]+$/i
@@ -25,6 +26,20 @@ export function ownPath(requested: string, isFile: (path: string) => boolean = (
     if (!MOUNT_SEGMENT.test(segment)) break
   }
   return path
+}
+
+/**
+ * Finds the segments `r/<name>` at the start of a path, or after the proxy's prefix.
+ * @returns null for a path of the main room. `rest` is empty if the name lacks its closing slash.
+ */
+export function roomInPath(requested: string): { name: string; rest: string } | null {
+  const segments = requested.replace(/^\/\//, '/').split('/').slice(1)
+  for (const [depth, segment] of segments.slice(0, MAX_MOUNT_DEPTH + 1).entries()) {
+    const [name, ...rest] = segments.slice(depth + 1)
+    if (segment === ROOMS_SEGMENT && name) return { name, rest: rest.map(each => `/${each}`).join('') }
+    if (OWN_PATH.test(`/${segment}/`) || !MOUNT_SEGMENT.test(segment)) break
+  }
+  return null
 }
 
 /**

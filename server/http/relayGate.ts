@@ -58,6 +58,8 @@ export const RELAY_LIMITS: RelayLimits = {
 /** Clients dial the root path, or `relay` if the server is below a path of a proxy. */
 const PATHS = new Set(['/', '/relay'])
 
+export const isRelayPath = ({ url = '' }: IncomingMessage): boolean => PATHS.has(ownPath(url.split('?')[0]!))
+
 export class RelayGate {
   private readonly relay: () => AcceptWebSocket | null
   private readonly limits: RelayLimits
@@ -111,7 +113,7 @@ export class RelayGate {
   }
 
   private rejectionStatus(request: IncomingMessage, address: string): string | null {
-    if (!PATHS.has(ownPath((request.url ?? '').split('?')[0] ?? ''))) return '404 Not Found'
+    if (!isRelayPath(request)) return '404 Not Found'
     if (request.method !== 'GET' || String(request.headers.upgrade).toLowerCase() !== 'websocket')
       return '400 Bad Request'
     if (this.closed || this.sockets.size >= this.limits.maxSockets) return '503 Service Unavailable'
@@ -138,6 +140,6 @@ function addTraffic(total: RelayTraffic, { bytesWritten, bytesRead }: Socket): v
   total.received += bytesRead
 }
 
-function sendRejection(client: Duplex, status: string): void {
+export function sendRejection(client: Duplex, status: string): void {
   if (client.writable) client.end(`HTTP/1.1 ${status}\r\nconnection: close\r\ncontent-length: 0\r\n\r\n`)
 }

@@ -4,6 +4,8 @@
  */
 import { isIP } from 'node:net'
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
+import { roomPath } from '#shared/rooms/roomAddress'
+import { relayPathOf } from '#shared/serverUrl'
 import { isOwnAddress } from '#platform/server/ownAddress'
 
 /** A DNS name has at most 253 characters, and an IPv6 address has fewer. */
@@ -40,17 +42,38 @@ export function requestedAddress(headers: IncomingHttpHeaders): RequestedAddress
  * Returns whether the client runs on this machine. If the request came through a local reverse
  * proxy, the addresses in X-Forwarded-For are checked too.
  */
-export function isLocalClient({ socket, headers }: IncomingMessage): boolean {
+export const isLocalClient = (request: IncomingMessage): boolean => hopsOf(request).every(isOwnAddress)
+
+/**
+ * Returns the address by which a client's requests are counted. Only a proxy on this machine is believed, and a
+ * subscriber to IPv6 has a whole /64 network.
+ */
+export function clientNetwork(request: IncomingMessage): string {
+  const hops = hopsOf(request)
+  const address = (hops.findLast(hop => !isOwnAddress(hop)) ?? hops.at(-1)!).replace(/^::ffff:|%.*$/gi, '')
+  if (isIP(address) !== 6) return address
+  const [before = [], after = []] = address.split('::').map(half => half.split(':').filter(Boolean))
+  const zeros = Array.from({ length: 8 - before.length - after.length }, () => '0')
+  return [...before, ...zeros, ...after].slice(0, 4).join(':')
+}
+
+/** Returns the addresses from the client to this server's peer. Each is vouched for by the next. */
+function hopsOf({ socket, headers }: IncomingMessage): string[] {
   const forwarded = String(headers['x-forwarded-for'] ?? '').match(/[^\s,]+/g) ?? []
   // Some proxies append the client's port.
   const hosts = forwarded.map(entry => entry.replace(/^\[(.*)\](?::\d+)?$|^([\d.]+):\d+$/, '$1$2'))
-  return [socket.remoteAddress ?? '', ...hosts].every(isOwnAddress)
+  return [...hosts, socket.remoteAddress ?? '']
 }
 
 /**
  * Builds the multiaddr that a tab dials, e.g. `/dns4/class.example/tcp/443/tls/ws/p2p/12D3Koo…`.
+ * @param room null for the main room
  */
-export function relayMultiaddr({ host, port, secure }: RequestedAddress, peerId: string): string {
+export function relayMultiaddr(
+  { host, port, secure }: RequestedAddress,
+  peerId: string,
+  room: string | null = null
+): string {
   const kind = { 4: 'ip4', 6: 'ip6', 0: 'dns4' }[isIP(host)] ?? 'dns4'
-  return `/${kind}/${host}/tcp/${port}${secure ? '/tls' : ''}/ws/p2p/${peerId}`
+  return `/${kind}/${host}/tcp/${port}${secure ? '/tls' : ''}/ws${relayPathOf(roomPath(room))}/p2p/${peerId}`
 }

@@ -18,7 +18,7 @@ import type { RelayGate, RelayLimits } from '../http/relayGate.ts'
 import { logServerError, send, sendError } from '../http/responses.ts'
 import { sendFile, sendNotFoundPage } from './fileResponses.ts'
 import type { StaticFile } from './staticFiles.ts'
-import type { Handler } from '../api/httpApi.ts'
+import type { Handler, Site } from '../http/site.ts'
 import { consoleReporter } from '#platform/server/output'
 
 /**
@@ -68,6 +68,8 @@ export interface FrontServerInit {
   gate: Pick<RelayGate, 'upgrade'>
   /** Whether a class is running. The page then opens on its join form. */
   hasClass?: () => boolean
+  /** Finds the room whose address a path has, and the rest of the path. If it returns null, the three above apply. */
+  roomAt?: (path: string) => { site: Site; rest: string } | null
   /** Defaults to `IDLE_TIMEOUT_MS`. */
   idleTimeoutMs?: number
   /** Defaults to `MAX_CONNECTIONS`, or fewer if file descriptors are short. */
@@ -106,7 +108,8 @@ export class FrontServer {
     this.server.on('upgrade', (request, socket, head) => {
       this.idleSockets.delete(socket)
       this.httpSockets.delete(socket)
-      init.gate.upgrade(request, socket, head)
+      const gate = init.roomAt?.(pathOf(request))?.site ?? init.gate
+      gate.upgrade(request, socket, head)
     })
   }
 
@@ -206,8 +209,10 @@ export class FrontServer {
         code: 'url-too-long',
         message: `The URL is longer than ${MAX_URL_LENGTH} characters.`
       })
-    const requestedPath = url.split(/[?#]/)[0] ?? '/'
-    const path = ownPath(requestedPath, file => this.init.files.has(file))
+    const requestedPath = pathOf(request)
+    const room = this.init.roomAt?.(requestedPath)
+    const { answer, hasClass } = room?.site ?? { answer: this.init.handler, hasClass: this.init.hasClass }
+    const path = room?.rest ?? ownPath(requestedPath, file => this.init.files.has(file))
     if (answerPreflight(request, response, path)) return
     const isAllowedPost = request.method === 'POST' && POST_PATHS.includes(path)
     if (request.method !== 'GET' && request.method !== 'HEAD' && !isAllowedPost) {
@@ -227,15 +232,16 @@ export class FrontServer {
         { code: 'body-too-large', message: 'GET and HEAD requests must not have a body.' },
         { connection: 'close' }
       )
-    if (await this.init.handler(request, response, path)) return
+    if (await answer(request, response, path)) return
     const embedded = frameRedirect(request, path)
     if (embedded !== null) return send(request, response, 302, { location: embedded, 'cache-control': 'no-store' }, '')
     const file = this.init.files.get(path)
-    if (file?.duringClass && this.init.hasClass?.()) return sendFile(request, response, path, file.duringClass)
+    if (file?.duringClass && hasClass?.()) return sendFile(request, response, path, file.duringClass)
     if (file) return sendFile(request, response, path, file)
     const meant = withDecodedHash(url)
     if (meant !== null) return send(request, response, 302, { location: meant }, '')
-    const folder = request.headers.accept?.includes('text/html') ? withClosingSlash(path) : null
+    const mayBeFolder = room ? path === '' : request.headers.accept?.includes('text/html')
+    const folder = mayBeFolder ? withClosingSlash(requestedPath) : null
     if (folder !== null) return send(request, response, 302, { location: folder + url.slice(requestedPath.length) }, '')
     sendNotFoundPage(request, response, path, this.init.files.size > 0)
   }
@@ -249,6 +255,8 @@ function withDecodedHash(url: string): string | null {
   const [, route, query = ''] = /^[^?]*?\/%23([^?]*)(\?.*)?$/.exec(url) ?? []
   return route === undefined ? null : `${'../'.repeat(route.split('/').length - 1) || './'}#${route}${query}`
 }
+
+const pathOf = ({ url = '/' }: IncomingMessage): string => url.split(/[?#]/)[0]!
 
 const hasBody = (request: IncomingMessage): boolean =>
   request.headers['transfer-encoding'] !== undefined || Number(request.headers['content-length'] ?? 0) > MAX_BODY_BYTES

@@ -1,79 +1,107 @@
-/** Puts a room behind a port, beside the page's files. */
-import { hostname } from 'node:os'
+/** Puts the rooms of a data folder behind a port, beside the page's files. */
 import { Registry } from '@prometheus-io/client'
+import { ROOM_PATH } from '#shared/rooms/roomsApi'
 import { consoleReporter } from '#platform/server/output'
 import { AdvertisedAddress } from '../address/advertisedAddress.ts'
-import { localMultiaddr, publicMultiaddrs } from '../address/publicMultiaddrs.ts'
 import { createHttpApi } from '../api/httpApi.ts'
 import { createMetrics } from '../api/metrics.ts'
+import { lockDataDirectory } from '../data/dataDirectory.ts'
+import { refuseDeniedFiles } from '../data/permissions.ts'
+import { roomInPath } from '../http/mountPath.ts'
 import { RelayGate } from '../http/relayGate.ts'
+import type { Site } from '../http/site.ts'
 import { DIST } from '../packageFiles.ts'
-import { openRoom } from '../room/openRoom.ts'
-import type { OpenedRoom } from '../room/openRoom.ts'
 import type { OpenNode } from '../room/roomHost.ts'
+import { Management } from '../rooms/api/management.ts'
+import { sendRefusal } from '../rooms/api/requests.ts'
+import { mainSite, siteNamed } from '../rooms/api/sites.ts'
+import { refusal } from '../rooms/refusal.ts'
+import { Rooms } from '../rooms/rooms.ts'
+import { MakerLinks } from '../rooms/stored/makerLinks.ts'
+import { operatorSecretIn } from '../rooms/stored/operatorSecret.ts'
 import type { ServerOptions } from '../serverOptions.ts'
 import { affordableRelayLimits, FrontServer } from './frontServer.ts'
 import { processMetrics } from './processMetrics.ts'
 import { loadStaticFiles } from './staticFiles.ts'
 
-export interface RunningServer extends Pick<OpenedRoom, 'networkId' | 'secret'> {
+export interface RunningServer {
   port: number
   address: AdvertisedAddress
+  rooms: Rooms
+  /** The main room's network at the start. Like `secret`, it is null if that room is damaged. */
+  networkId: string | null
+  /** The secret in the main room's teacher's address at the start. */
+  secret: string | null
+  operatorSecret: string
   /** If false, only the API works, and other paths explain how to build the page. */
   pageIsBuilt: boolean
-  /** Closes the room and then the port. */
+  /** Closes the rooms and then the port. */
   stop(): Promise<void>
 }
 
 /**
  * Binds the port first, so that a second server started by mistake fails before it touches any data.
- * @throws StartError if the port or the room cannot be opened
+ * @throws StartError if the port, the data folder or the main room cannot be opened
  */
 export async function startServer(options: ServerOptions, openNode: OpenNode, dist = DIST): Promise<RunningServer> {
+  const { dataDirectory } = options
   await using starting = new AsyncDisposableStack()
   const files = await loadStaticFiles(dist)
-  let room = startingRoom()
+  let main = startingSite()
+  let siteOfRoom = (_name: string): Site => main
   const front = new FrontServer({
     files,
-    handler: (...request) => room.answer(...request),
-    gate: { upgrade: (...request) => room.upgrade(...request) },
-    hasClass: () => room.hasClass()
+    handler: (...request) => main.answer(...request),
+    gate: { upgrade: (...request) => main.upgrade(...request) },
+    hasClass: () => main.hasClass(),
+    roomAt(path) {
+      const found = roomInPath(path)
+      return found && { site: siteOfRoom(found.name), rest: found.rest }
+    }
   })
   const port = await front.listen(options.host, options.port)
   starting.defer(() => front.close())
+
+  refuseDeniedFiles(dataDirectory)
+  starting.defer(await lockDataDirectory(dataDirectory))
   const address = new AdvertisedAddress(options)
   await address.start(port)
   starting.defer(() => address.stop())
 
-  const publicHosts = options.publicUrl === undefined ? [] : [new URL(options.publicUrl).hostname]
-  const opened = await openRoom(options, {
-    openNode,
-    report: consoleReporter,
-    address,
-    hostNames: [hostname(), options.host, ...publicHosts, ...(options.allowedHosts ?? [])],
-    publicRelays: () => publicMultiaddrs({ ...options, port }),
-    localRelay: localMultiaddr(options.host, port),
-    relayLimits: affordableRelayLimits(),
-    metrics: processMetrics()
-  })
-  room = opened
-  starting.defer(async () => {
-    // The teacher's choice of address is stored in the room's folder, which must still be locked.
-    await address.stop()
-    await opened.close()
-  })
+  // A damaged file must end the start before the main room changes anything.
+  const links = new MakerLinks(dataDirectory)
+  await operatorSecretIn(dataDirectory).stored()
+  const relayLimits = affordableRelayLimits()
+  const rooms = new Rooms({ options: { ...options, port }, openNode, address, relayLimits, report: consoleReporter })
+  starting.defer(() => rooms.stop())
+  await rooms.start()
+
+  const operatorSecret = await operatorSecretIn(dataDirectory).loadOrCreate()
+  const management = new Management(rooms, links, operatorSecret)
+  main = mainSite(management, processMetrics())
+  siteOfRoom = name => siteNamed(name, management)
   const running = starting.move()
-  const { networkId, secret } = opened
-  return { port, address, networkId, secret, pageIsBuilt: files.size > 0, stop: () => running.disposeAsync() }
+  const { networkId = null, secret = null } = rooms.main.room ?? {}
+  const pageIsBuilt = files.size > 0
+  return { port, address, rooms, networkId, secret, operatorSecret, pageIsBuilt, stop: () => running.disposeAsync() }
 }
 
-/** Stands in for the room until it is open. Whatever needs the node gets status 503. */
-function startingRoom(): Pick<OpenedRoom, 'answer' | 'upgrade' | 'hasClass'> {
+/** Stands in for every room until the server has started. Whatever needs a node gets status 503. */
+function startingSite(): Site {
   const node = () => null
   const gate = new RelayGate(() => null)
-  const metrics = Registry.merge([processMetrics(), createMetrics(node, gate)])
+  const api = createHttpApi({
+    node,
+    metrics: Registry.merge([processMetrics(), createMetrics(node, gate)]),
+    now: () => Date.now(),
+    report: consoleReporter
+  })
   return {
-    answer: createHttpApi({ node, metrics, now: () => Date.now(), report: consoleReporter }),
+    async answer(request, response, path) {
+      if (!path.startsWith(ROOM_PATH)) return api(request, response, path)
+      sendRefusal(request, response, refusal(503, 'starting', 'The server is still starting. Try again in a moment.'))
+      return true
+    },
     upgrade: (...request) => gate.upgrade(...request),
     hasClass: () => false
   }

@@ -9,6 +9,11 @@ export function nextRoomOptions(options: RoomOptions): RoomOptions {
   return { ...options, newNetwork: true, reopen: null, join: null, forcesRestart: false, invited: [], record: null }
 }
 
+/** Returns the options that wake a sleeping room. They leave out what the operator has asked to be done once, at the start. */
+export function wakingOptions(options: RoomOptions): RoomOptions {
+  return { ...resumedRoomOptions(options, null), appFiles: [], hasSlept: true, isWaking: true }
+}
+
 /**
  * Returns the options that open a room again after it could not be replaced. They request no
  * change to the room, whose rules the teacher may have changed since the start.

@@ -1,5 +1,5 @@
 /**
- * Runs a room's node with its simulated students, bots and supervision, and replaces them all for the next class, a
+ * Runs a room's node with its simulated students, bots and supervision, and replaces them all for a new chain, a
  * forced restart or a takeover by another copy of the data.
  */
 import type { HostControls } from '#classHost/runtime/classInit'
@@ -36,6 +36,7 @@ export class NodeRunner {
   #parts!: LastingParts
   #supervision: Disposable | undefined
 
+  /** @param options those with which the room was founded, and with which a new chain is */
   constructor(options: RoomOptions, host: RoomHost) {
     this.#firstOptions = this.#options = options
     this.#host = host
@@ -51,12 +52,15 @@ export class NodeRunner {
   }
 
   get controls(): HostControls | null {
-    const reopenByForce = () => this.#replace({ ...resumedRoomOptions(this.#options, null), forcesRestart: true })
-    return this.#opened && classControls(this.#opened, reopenByForce)
+    return this.#opened && classControls(this.#opened, () => this.reopenByForce())
+  }
+
+  get isRestored(): boolean {
+    return this.#opened?.isRestored === true
   }
 
   /** @throws StartError if the store or the node cannot be opened */
-  async open(options = this.#firstOptions): Promise<ServerNode> {
+  async open(options: RoomOptions): Promise<ServerNode> {
     const store = await openStore(options, this.#host.report)
     try {
       this.#opened = await this.#host.openNode(store, options, this.#host)
@@ -81,6 +85,11 @@ export class NodeRunner {
     opened.abandoned
       ?.then(() => (this.#opened === opened ? this.#replace(resumedRoomOptions(this.#options, null)) : null))
       .catch((error: unknown) => report.warn((error as Error).message))
+  }
+
+  /** Opens the node again as with `--re-anchor`. */
+  reopenByForce(): Promise<string | null> {
+    return this.#replace({ ...resumedRoomOptions(this.#options, null), forcesRestart: true })
   }
 
   /** Archives the current network's data, with its keys, and founds another. */

@@ -2,21 +2,19 @@
  * Opens the server's identity, network and node. On the first start, unless it joins another
  * server, it creates a room with itself as the first validator.
  */
-import { getRandomValues } from 'node:crypto'
 import { withoutPassword } from '#shared/proxyPassword'
 import type { TransactionIntent } from '#shared/api'
+import type { RoomRules } from '#shared/views/room'
 import { toHex } from '#core/encoding/bytes'
-import { encode } from '#core/encoding/codec'
 import { createSigner, publicKeyOf } from '#core/crypto/ed25519'
 import { decodeGenesis } from '#core/chain/genesis'
-import { Genesis } from '#core/schema'
 import { networkIdOf } from '#core/crypto/signing'
 import { isAuthority } from '#core/transactions/rule'
 import { watermarkFileName } from '#node/storage/watermarkFileName'
 import { loadChain } from '#node/storage/storedChain'
 import { createSplitSwitch } from '#classHost/runtime/splitSwitch'
 import { createSuspendSwitch } from '#node/runtime/driver/suspendNode'
-import type { Identity, Network, NodeStore } from '#node/ports'
+import type { Network, NodeStore } from '#node/ports'
 import { NodeRuntime } from '#node/runtime/nodeRuntime'
 import type { RuntimeOptions } from '#node/runtime/nodeRuntime'
 import { createNodeVerifier } from '#node/runtime/driver/signatureVerifier'
@@ -25,7 +23,8 @@ import { systemClock } from '#platform/systemClock'
 import { createRelayNetwork } from '#platform/server/relayNode'
 import { createServerComputeThread } from '../threads/computeThread.ts'
 import { loadFastVrf } from '../node/fastVrf.ts'
-import { firstGenesis, isAnchoredBy } from './firstGenesis.ts'
+import { isAnchoredBy } from './firstGenesis.ts'
+import { storeFirstGenesis } from './founding.ts'
 import { reopenClosedHeights } from './forcedRestart.ts'
 import { scheduleGovernance } from './governance.ts'
 import { openServerPlots } from '../threads/plotThread.ts'
@@ -34,13 +33,14 @@ import { identityFactory, openServerKey } from '../data/serverKey.ts'
 import { issueIceServers } from '../node/iceServers.ts'
 import { deleteStoredBots } from '../classroom/simulated/storedBots.ts'
 import { simulatedDirectory } from '../data/dataDirectory.ts'
-import { StartError } from '../startError.ts'
+import { DamageError, StartError } from '../startError.ts'
 import { checkRecovery, missingAnchorNotice, recoveryWarnings } from './recoveryOptions.ts'
 import { readOriginMark } from '../data/restore/originMark.ts'
 import { RestoreGuard } from '../data/restore/restoreGuard.ts'
 import { UNATTENDED_SERVER } from './unattended.ts'
 import { refuseUnfinishedImport } from '../data/unfinishedImport.ts'
 import { findRoom } from '../node/roomDiscovery.ts'
+import type { Reporter } from '../reporter.ts'
 import type { RoomOptions } from '../serverOptions.ts'
 import type { OpenedNode, RoomHost } from './roomHost.ts'
 import { ignoredOptionsWarning } from './ignoredOptions.ts'
@@ -48,9 +48,6 @@ import { printLog } from '../node/nodeLog.ts'
 import { warnOfClockStep } from '../notices/clockReporter.ts'
 import { version } from '../packageFiles.ts'
 import { recordToFile } from './recordingFile.ts'
-
-/** Length of the random salt that makes each genesis unique. */
-const SALT_BYTES = 32
 
 /**
  * @param wrapNetwork optionally wraps the node's network, for example to inject faults
@@ -72,14 +69,14 @@ export async function openNode(
   const originMark = await readOriginMark(options.dataDirectory)
   const chain = await loadChain(store, report.warn)
   const room = options.join === null ? null : await findRoom(options.join)
-  const genesisBytes = chain.stored?.genesis ?? room?.genesis ?? (await createAndStoreGenesis(store, identity, options))
+  const genesisBytes = chain.stored?.genesis ?? room?.genesis ?? (await storeFirstGenesis(store, identity, options))
   const genesis = decodeGenesis(genesisBytes)
   if (!genesis.ok && genesis.code === 'newer-rules')
     throw new StartError(
       `${options.dataDirectory} cannot be opened: ${genesis.detail}. Upgrade to a newer version, or choose another folder with --data.`
     )
   if (!genesis.ok)
-    throw new StartError(
+    throw new DamageError(
       `The room stored in ${options.dataDirectory} cannot be read. Start with --new-network to set it aside and create a new one.`
     )
   const networkId = toHex(networkIdOf(genesis.value))
@@ -88,7 +85,7 @@ export async function openNode(
       `${options.dataDirectory} holds a different room from the one at ${withoutPassword(options.join ?? '')}. Add --new-network to set it aside, or choose another folder with --data.`
     )
   checkRecovery(genesis.value, options)
-  await warnOfClockStep(chain.stored, Date.now(), report)
+  if (options.hasSlept !== true) await warnOfClockStep(chain.stored, Date.now(), report)
   if (options.forcesRestart) await deleteStoredBots(simulatedDirectory(options.dataDirectory, networkId))
   const guard = isAuthority(genesis.value, publicKeyOf(identity.secretKey))
     ? await RestoreGuard.open(options, watermarkFileName(genesisBytes, identity), originMark, report)
@@ -130,12 +127,8 @@ export async function openNode(
   guard?.follow()
   opening.defer(() => guard?.close())
   printLog(node.log, report, options.log)
-  const ignoredWarning =
-    chain.stored === null && room === null ? null : ignoredOptionsWarning(node.status().room, options)
-  if (ignoredWarning !== null) report.warn(ignoredWarning)
-  for (const warning of recoveryWarnings(node.status().room, options)) report.warn(warning)
-  const anchorNotice = missingAnchorNotice(node.status().room, options)
-  if (anchorNotice !== null) report.info(anchorNotice)
+  const isNew = chain.stored === null && room === null
+  if (options.isWaking !== true) reportOnOptions(node.status().room, options, isNew, report)
   opening.use(scheduleGovernance(node, options, report))
   if (options.plotBytes !== null) void ensurePlots(node, options.plotBytes, options.dataDirectory, report)
   const controls = {
@@ -157,12 +150,10 @@ export async function openNode(
   }
 }
 
-async function createAndStoreGenesis(store: NodeStore, identity: Identity, options: RoomOptions): Promise<Uint8Array> {
-  const founder = { publicKey: publicKeyOf(identity.secretKey), name: identity.name }
-  const bytes = encode(
-    Genesis,
-    firstGenesis(founder, options, { time: Date.now(), salt: getRandomValues(new Uint8Array(SALT_BYTES)) })
-  )
-  await store.init(bytes)
-  return bytes
+function reportOnOptions(rules: RoomRules, options: RoomOptions, isNew: boolean, report: Reporter): void {
+  const ignoredWarning = isNew ? null : ignoredOptionsWarning(rules, options)
+  if (ignoredWarning !== null) report.warn(ignoredWarning)
+  for (const warning of recoveryWarnings(rules, options)) report.warn(warning)
+  const anchorNotice = missingAnchorNotice(rules, options)
+  if (anchorNotice !== null) report.info(anchorNotice)
 }

@@ -3,7 +3,6 @@ import { createHook } from 'node:async_hooks'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { join } from 'node:path'
-import { Registry } from '@prometheus-io/client'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { scaledTimeout } from '#scripts/test/timeouts'
 import { readOptions } from '../cli/options/options.ts'
@@ -34,7 +33,8 @@ async function open(folder: string, ...flags: string[]) {
     publicRelays: () => [relay],
     localRelay: relay,
     relayLimits: RELAY_LIMITS,
-    metrics: new Registry()
+    teacherHosts: new Set(),
+    holdsLock: false
   })
   opening.defer(room.close)
   server.on('request', (request, response) => {

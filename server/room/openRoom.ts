@@ -2,53 +2,60 @@
  * Opens everything that belongs to one data folder: the node, the class, the applications and the API. A room knows
  * nothing of the port or the process, so several can be open at once.
  */
-import type { IncomingMessage, ServerResponse } from 'node:http'
-import type { Duplex } from 'node:stream'
-import { Registry } from '@prometheus-io/client'
+import type { ServerResponse } from 'node:http'
+import type { Registry } from '@prometheus-io/client'
+import type { Continuation, RoomListing } from '#shared/rooms/roomsApi'
 import { ClassAccess } from '../api/classAccess.ts'
 import { createHttpApi } from '../api/httpApi.ts'
-import type { Handler } from '../api/httpApi.ts'
 import { createMetrics } from '../api/metrics.ts'
 import { appCommandRoute } from '../apps/appCommandRoute.ts'
 import { addAppFiles } from '../apps/appOption.ts'
 import { HostedApps } from '../apps/hostedApps.ts'
 import { ClassFile } from '../classroom/classFile.ts'
 import { ClassService } from '../classroom/classService.ts'
-import { loadOrCreateTeacherSecret, storedTeacherSecret } from '../classroom/teacherSecret.ts'
+import { teacherSecretIn } from '../classroom/teacherSecret.ts'
 import { lockDataDirectory } from '../data/dataDirectory.ts'
 import { requireDataFiles } from '../data/dataFile.ts'
 import { refuseDeniedFiles } from '../data/permissions.ts'
 import { RelayGate } from '../http/relayGate.ts'
+import type { Site } from '../http/site.ts'
 import { issueIceServers } from '../node/iceServers.ts'
+import type { ServerNode } from '../node/serverNode.ts'
 import { stopNotice } from '../notices/stopNotice.ts'
 import type { RoomOptions } from '../serverOptions.ts'
 import { NodeRunner } from './nodeRunner.ts'
 import type { RoomHost } from './roomHost.ts'
 
-export interface OpenedRoom {
-  /** The network with which the room was opened. *Next class* replaces it. */
+export interface OpenedRoom extends Site {
+  /** The network with which the room was opened. A new chain replaces it. */
   networkId: string
   /** The secret in the teacher's URL. */
   secret: string
-  /** Answers a request for the API, the metrics or the health check. */
-  answer: Handler
-  /** Passes a WebSocket to the relay, or refuses it. */
-  upgrade: (request: IncomingMessage, socket: Duplex, head: Buffer) => void
-  hasClass: () => boolean
+  metrics: Registry
+  /** Returns null while the node is being replaced. */
+  node: () => ServerNode | null
+  /** Returns the number of connected devices and programs, which include simulated students. */
+  connected: () => number
+  halt: () => RoomListing['halt']
+  /** Resolves to whether closing the room would keep someone waiting or lose a pending transaction. */
+  isBusy: () => Promise<boolean>
+  /** Continues a paused or restored room. It resolves to null, or to the reason why the room is unchanged. */
+  continueWith: (how: Continuation) => Promise<string | null>
   /** Ends the room's threads, timers and connections, and unlocks its folder, which can then be opened again. */
   close: () => Promise<void>
 }
 
 /**
  * Locks the data folder before it touches any data. If a later step fails, the earlier ones are undone.
+ * @param founding the options for a new chain, if they differ from those for this opening
  * @throws StartError if the folder is in use, or a file, the store or the node cannot be opened
  */
-export async function openRoom(options: RoomOptions, host: RoomHost): Promise<OpenedRoom> {
+export async function openRoom(options: RoomOptions, host: RoomHost, founding = options): Promise<OpenedRoom> {
   const { dataDirectory } = options
   const { report } = host
   await using opening = new AsyncDisposableStack()
   refuseDeniedFiles(dataDirectory)
-  opening.defer(await lockDataDirectory(dataDirectory))
+  if (!host.holdsLock) opening.defer(await lockDataDirectory(dataDirectory))
 
   // A missing or damaged file must end the start before the node changes anything.
   const apps = new HostedApps(dataDirectory, report)
@@ -56,13 +63,13 @@ export async function openRoom(options: RoomOptions, host: RoomHost): Promise<Op
   apps.load()
   classFile.read()
   classFile.readPast()
-  await storedTeacherSecret(dataDirectory)
+  await teacherSecretIn(dataDirectory).stored()
   await addAppFiles(apps, options.appFiles ?? [], report)
 
-  const runner = new NodeRunner(options, host)
-  const { networkId } = await runner.open()
+  const runner = new NodeRunner(founding, host)
+  const { networkId } = await runner.open(options)
   opening.defer(() => runner.close())
-  const secret = await loadOrCreateTeacherSecret(dataDirectory)
+  const secret = await teacherSecretIn(dataDirectory).loadOrCreate()
   await requireDataFiles(dataDirectory)
 
   const node = () => runner.node
@@ -80,13 +87,15 @@ export async function openRoom(options: RoomOptions, host: RoomHost): Promise<Op
     file: classFile,
     report
   })
+  const metrics = createMetrics(node, gate)
   const api = createHttpApi({
     node,
-    metrics: Registry.merge([host.metrics, createMetrics(node, gate)]),
+    metrics,
     now: () => Date.now(),
     classroom,
     classAccess: new ClassAccess({
       hosts: host.hostNames,
+      teacherHosts: host.teacherHosts,
       isFromTeacher: request => classroom.isFromTeacher(request),
       report
     }),
@@ -109,6 +118,16 @@ export async function openRoom(options: RoomOptions, host: RoomHost): Promise<Op
     },
     upgrade: (request, socket, head) => gate.upgrade(request, socket, head),
     hasClass: () => runner.node !== null && classroom.isRunning(runner.node),
+    metrics,
+    node,
+    // The server has dialled some of its peers itself.
+    connected: () => Math.max(gate.size, runner.node?.status().peers.length ?? 0),
+    halt() {
+      if (runner.isRestored) return 'restored'
+      return runner.node?.status().paused == null || classroom.explainsStall ? null : 'paused'
+    },
+    isBusy: async () => gate.size > 0 || (runner.node !== null && (await hasWork(runner.node))),
+    continueWith: how => (how === 'restart' ? runner.reopenByForce() : runner.startNextNetwork()),
     async close() {
       await using _unlockLast = resources
       const classSaved = classroom.end()
@@ -123,4 +142,11 @@ export async function openRoom(options: RoomOptions, host: RoomHost): Promise<Op
       await apps.settled
     }
   }
+}
+
+async function hasWork(node: ServerNode): Promise<boolean> {
+  const { mempool, peers } = node.status()
+  if (mempool > 0 || peers.length > 0) return true
+  const space = await node.space(null)
+  return space.ok && space.value.plots.some(({ state }) => state === 'making' || state === 'checking')
 }

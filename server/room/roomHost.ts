@@ -1,5 +1,4 @@
 /** What a room needs from the program that opens it. */
-import type { Registry } from '@prometheus-io/client'
 import type { HostControls } from '#classHost/runtime/classInit'
 import type { NodeStore } from '#node/ports'
 import type { AcceptWebSocket, RelayLimits } from '../http/relayGate.ts'
@@ -16,13 +15,15 @@ export interface RoomHost {
   address: ShownAddress
   /** The names under which the class is served over plain http. */
   hostNames: readonly string[]
+  /** The further names under which the teacher has opened the class. The room adds to them, and they outlast its sleep. */
+  teacherHosts: Set<string>
   /** Returns the multiaddrs at which other machines reach the room's relay. */
   publicRelays: () => string[]
   /** The multiaddr at which the simulated students reach it. */
   localRelay: string
   relayLimits: RelayLimits
-  /** The host's own metrics, which `/metrics` lists before the room's. */
-  metrics: Registry
+  /** Whether the host has locked the room's folder. Otherwise the room locks it while it is open. */
+  holdsLock: boolean
 }
 
 /** A running node and the handler for its relay's WebSockets. */

@@ -17,12 +17,15 @@ export async function serveClass(data = scratchFolder(), ...args: string[]) {
   let stopping: Promise<void> | undefined
   const stop = () => (stopping ??= server.stop())
   onTestFinished(stop)
-  return { ...classAt(server.port, server.secret), data, stop }
+  return { ...classAt(server.port, server.secret!), data, stop }
 }
 
-/** Acts as the teacher and the students of the server at this port. */
-export function classAt(port: number, secret: string) {
-  const url = `http://127.0.0.1:${port}`
+/**
+ * Acts as the teacher and the students of the server at this port.
+ * @param room the path of a room other than the main one
+ */
+export function classAt(port: number, secret: string, room = '') {
+  const url = `http://127.0.0.1:${port}/${room}`.slice(0, -1)
 
   async function call(path: string, body?: object, headers = {}) {
     const init = body && { method: 'POST', body: JSON.stringify(body) }

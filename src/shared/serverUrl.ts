@@ -9,18 +9,20 @@ export function serverFolder(page: string | URL): URL {
   return new URL(origin + pathname.replace(/\/[^/]*\.html?$|\/*$/i, '/'))
 }
 
-/**
- * Returns the multiaddr of the relay of the server whose page is in `folder`, without a peer id.
- * Below a path it ends in `relay`, because libp2p drops a closing slash and a proxy would answer
- * the bare path with a redirect, which a WebSocket cannot follow.
- */
+/** Returns the multiaddr of the relay of the server whose page is in `folder`, without a peer id. */
 export function relayAddressAt({ protocol, hostname, port, pathname }: URL): string {
   const isSecure = protocol === 'https:'
   const kind = hostname.startsWith('[') ? 'ip6' : /^[\d.]+$/.test(hostname) ? 'ip4' : 'dns4'
   const endpoint = `/${kind}/${hostname.replace(/^\[|\]$/g, '')}/tcp/${port || (isSecure ? 443 : 80)}`
-  const path = pathname === '/' ? '' : `/http-path/${encodeURIComponent(`${pathname.slice(1)}relay`)}`
-  return `${endpoint}${isSecure ? '/tls' : ''}/ws${path}`
+  return `${endpoint}${isSecure ? '/tls' : ''}/ws${relayPathOf(pathname.slice(1))}`
 }
+
+/**
+ * Returns the part of a relay's multiaddr that names its page's folder, such as `class/`. It ends in `relay`, because
+ * libp2p drops a closing slash and a proxy would answer the bare path with a redirect, which a WebSocket cannot follow.
+ */
+export const relayPathOf = (folder: string): string =>
+  folder === '' ? '' : `/http-path/${encodeURIComponent(`${folder}relay`)}`
 
 /**
  * Corrects the relays of a bootstrap response. The first is the server's own, at the address that

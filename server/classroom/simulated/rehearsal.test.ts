@@ -17,7 +17,7 @@ import type { AgentView } from '#shared/views/agents'
 import { findFreePort } from '#platform/server/freePort'
 import { simulatedDirectory } from '../../data/dataDirectory.ts'
 import { STOP_CHANNEL, stopCleanly } from '../../testing/stopCleanly.ts'
-import { readTeacherSecret } from '../teacherSecret.ts'
+import { teacherSecretIn } from '../teacherSecret.ts'
 
 const MAIN = fileURLToPath(new URL('../../cli/main.ts', import.meta.url))
 const STUDENTS = 6
@@ -40,7 +40,7 @@ async function startServer(): Promise<void> {
     if (server.exitCode !== null) throw new Error(`The server did not start: ${output}`)
     await sleep(100)
   }
-  secret = await readTeacherSecret(data)
+  secret = await teacherSecretIn(data).require()
 }
 
 async function stopServer(signal: 'SIGKILL' | 'SIGTERM'): Promise<number | null> {

@@ -23,6 +23,8 @@ const BLOCK_INTERVAL_MS = {
  * shorter delay would drop a validator that is only reloading its page. The maximum is one day.
  */
 const FORCED_RESTART_DELAY_S = { min: 10, max: 86_400 }
+/** The seconds without use after which a room sleeps. The default outlasts the break in a lesson, and the maximum is one day. */
+export const SLEEP_DELAY_S = { min: 1, max: 86_400, default: 600 }
 /**
  * The allowed range of `--leak`, the number of heights without finality before silent validators
  * are dropped. It matches what `checkGenesis` accepts with the default epoch and heartbeat
@@ -52,14 +54,19 @@ export function readChoice<T extends string>(text: string, choices: readonly T[]
 export const readConflicts = (text: string | undefined): ConflictRule | undefined =>
   text ? readChoice(text, CONFLICT_RULES, '--conflicts rule') : undefined
 
-export function readForcedRestartDelay(text: string | undefined): number | null | undefined {
-  if (!text) return undefined
+export const readForcedRestartDelay = (text: string | undefined): number | null | undefined =>
+  text ? readDelay(text, 'anchor-after', FORCED_RESTART_DELAY_S) : undefined
+
+/** @returns milliseconds, or null if rooms never sleep */
+export const readSleepDelay = (text: string | undefined): number | null =>
+  text ? readDelay(text, 'sleep-after', SLEEP_DELAY_S) : SLEEP_DELAY_S.default * 1000
+
+function readDelay(text: string, flag: string, { min, max }: { min: number; max: number }): number | null {
   if (text === 'off') return null
-  const { min, max } = FORCED_RESTART_DELAY_S
   const seconds = Number(text)
   if (/^\d+$/.test(text) && seconds >= min && seconds <= max) return seconds * 1000
   throw new StartError(
-    `--anchor-after is "${text}". Give a whole number of seconds from ${min} to ${max}, or off, for example --anchor-after 120.`
+    `--${flag} is "${text}". Give a whole number of seconds from ${min} to ${max}, or off, for example --${flag} 120.`
   )
 }
 

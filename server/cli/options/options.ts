@@ -24,6 +24,7 @@ import {
   readPort,
   readRecovery,
   readRole,
+  readSleepDelay,
   readTransfer
 } from './optionValues.ts'
 import { readPassphrase } from './passphraseOption.ts'
@@ -51,6 +52,9 @@ export function readOptions(
     port: readPort(flags.port),
     publicUrl: readPublicUrl(flags['public-url']),
     printsTeacherUrl: flags['teacher-url'],
+    printsOperatorUrl: flags['operator-url'],
+    visitorsMakeRooms: flags['visitor-rooms'] ?? false,
+    sleepAfterMs: readSleepDelay(flags['sleep-after']),
     allowedHosts: readAllowedHosts(flags['allow-host']),
     appFiles: flags.app === undefined ? undefined : splitPaths(flags.app),
     iceServers: readIceServers(flags['ice-server'], env),

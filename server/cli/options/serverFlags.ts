@@ -2,7 +2,7 @@
 import { formatFlags, HELP_FLAG } from './flags.ts'
 import type { FlagTable } from './flags.ts'
 import { LOG_FLAG } from './logOption.ts'
-import { COMMITTEE_SEATS, LEAK_HEIGHTS } from './optionValues.ts'
+import { COMMITTEE_SEATS, LEAK_HEIGHTS, SLEEP_DELAY_S } from './optionValues.ts'
 
 /** The default data folder when the server runs from a source checkout. */
 export const DEFAULT_DATA_DIRECTORY = './data'
@@ -20,6 +20,16 @@ export const SERVER_FLAGS = {
     help: "the address that students open, such as https://school.example/class/ (default: this machine's likeliest)"
   },
   'teacher-url': { help: "print the teacher's address of the server with these options and exit" },
+  'operator-url': { help: 'print the link with which you make and manage rooms in a browser, and exit' },
+  'visitor-rooms': {
+    env: 'QUORUMBLE_VISITOR_ROOMS',
+    help: 'let any visitor make a room, which has tighter limits and expires; by default only the operator can'
+  },
+  'sleep-after': {
+    value: '<seconds|off>',
+    env: 'QUORUMBLE_SLEEP_AFTER',
+    help: `stop a room that nobody has used for this long, until someone comes (default: ${SLEEP_DELAY_S.default})`
+  },
   'allow-host': {
     value: '<name,...>',
     env: 'QUORUMBLE_ALLOW_HOST',

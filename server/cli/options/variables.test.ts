@@ -22,6 +22,8 @@ const VALUES: Record<string, string> = {
   PORT: '9000',
   HOST: '127.0.0.2',
   QUORUMBLE_PUBLIC_URL: 'https://school.example/class/',
+  QUORUMBLE_VISITOR_ROOMS: '1',
+  QUORUMBLE_SLEEP_AFTER: '60',
   QUORUMBLE_ALLOW_HOST: 'a.example,b.example',
   QUORUMBLE_ICE_SERVER: 'stun:turn.example:3478',
   QUORUMBLE_DATA: '~/my room',

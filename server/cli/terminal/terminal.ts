@@ -1,8 +1,8 @@
 /** Formats the start-up banner, changes of address and their QR codes for the terminal. */
 import { encodeQR } from 'qr'
+import { operatorUrl, ownerUrl } from '#shared/rooms/roomAddress'
 import type { Advertised, AdvertisedAddress } from '../../address/advertisedAddress.ts'
 import { refusedPortWarnings } from '../../address/refusedPort.ts'
-import { teacherUrl } from '../../classroom/teacherSecret.ts'
 
 /**
  * The width of the blank border around the QR code, in modules (squares). The standard requires
@@ -46,29 +46,43 @@ const halfBlock = (upper: boolean, lower: boolean): string => (upper ? (lower ? 
 export interface BannerInit {
   address: Pick<AdvertisedAddress, 'current' | 'otherUrls' | 'teacherUrls'>
   dataDirectory: string
-  networkId: string
+  /** Null, like `secret`, if the main room is damaged. */
+  networkId: string | null
   pageIsBuilt: boolean
-  secret: string
+  secret: string | null
+  operatorSecret: string
 }
 
 const NPM_OPTIONS = 'Options follow two dashes, as in: npm start -- --host 0.0.0.0'
 
+const HOW_TO_GET_LINKS = [
+  "To teach a class, get the teacher's address: run the same command with --teacher-url added.",
+  "To make more rooms, get the operator's link with --operator-url."
+]
+
+function secretLinks({ address, operatorSecret, secret }: BannerInit): string[] {
+  const [teacher, otherDevice] = secret === null ? [] : address.teacherUrls.map(url => ownerUrl(url, secret))
+  return [
+    ...(teacher === undefined ? [] : [`To teach a class, open  ${teacher}`]),
+    ...(otherDevice === undefined ? [] : [`or, on another device,  ${otherDevice}`]),
+    `To make more rooms, use ${operatorUrl(address.teacherUrls[0]!, operatorSecret)}`
+  ]
+}
+
 /** Returns the text that is printed once the server is running. */
 export function banner(init: BannerInit, terminal: Terminal): string {
-  const { current, otherUrls, teacherUrls } = init.address
-  const [teacher, otherDevice] = teacherUrls.map(url => teacherUrl(url, init.secret))
+  const { current, otherUrls } = init.address
   const warnings = [...refusedPortWarnings(current.url), ...warningsAbout(current)]
   const lines = [
     `Quorumble is running at ${current.url}`,
     ...otherUrls.map((url, index) => `${(index === 0 ? 'It also listens at' : '').padEnd(23)} ${url}`),
     // Redirected output ends up in logs, which more people can read than may control the class.
-    terminal.isTTY
-      ? `To teach a class, open  ${teacher}`
-      : "To teach a class, get the teacher's address: run the same command with --teacher-url added.",
-    ...(terminal.isTTY && otherDevice !== undefined ? [`or, on another device,  ${otherDevice}`] : []),
+    ...(terminal.isTTY ? secretLinks(init) : HOW_TO_GET_LINKS),
     '',
     'This port serves the page, the relay, the bootstrap data, an archive node and the HTTP API (api/status).',
-    `Network ${init.networkId.slice(0, 16)}, data in ${init.dataDirectory}.`,
+    init.networkId === null
+      ? 'The main room is closed.'
+      : `Network ${init.networkId.slice(0, 16)}, data in ${init.dataDirectory}.`,
     ...(init.pageIsBuilt ? [] : ['The page is not built: run "npm run build", or start with "npm start".']),
     ...warnings,
     ...(terminal.isNpmStart && (warnings.length > 0 || !terminal.isTTY) ? [NPM_OPTIONS] : []),

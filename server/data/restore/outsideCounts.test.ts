@@ -23,7 +23,7 @@ it('has no count where the folder cannot be made', async () => {
   expect(await counts.read('key')).toBeNull()
 })
 
-it('keeps the counts of the rooms that ran last', async () => {
+it('keeps the counts of the rooms that ran last', { tags: 'slow' }, async () => {
   const home = scratchFolder()
   const folder = join(home, 'watermarks')
   mkdirSync(folder)

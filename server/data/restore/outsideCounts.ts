@@ -10,8 +10,8 @@ import { StartError } from '../../startError.ts'
 import { refuseUnreadable } from '../permissions.ts'
 import type { OutsideCount } from './restoreEvidence.ts'
 
-/** The most rooms whose counts are kept. Each class has a new room, and those that ran longest ago go first. */
-export const MAX_OUTSIDE_COUNTS = 256
+/** The most chains whose counts are kept, which is twice as many as a server has rooms. Those that ran longest ago go first. */
+export const MAX_OUTSIDE_COUNTS = 10_000
 
 export class OutsideCounts {
   readonly #folder: string

@@ -93,5 +93,12 @@ export function createClassRecordWriter(
   }
 }
 
+/** Returns the document of a room that has had no lesson yet, and has these questions prepared. */
+export function firstRecordText(networkId: string, prepared: readonly OwnQuestion[]): string {
+  const order = { studioLocked: false, namesHidden: false }
+  const group: SavedClass = { networkId, members: [], question: null, hidden: [], order, isOver: true }
+  return JSON.stringify({ version: CLASS_VERSION, taughtAt: 0, class: group, prepared })
+}
+
 export const parseClassRecord = (text: string): Result<ClassRecord> => parseJson(ClassRecord, text)
 export const parsePastRecord = (text: string): Result<PastRecord> => parseJson(PastRecord, text)

@@ -1,0 +1,71 @@
+/** Carries out what a room's owner asks. None of it wakes the room. */
+import * as v from 'valibot'
+import type { RoomInfo } from '#shared/rooms/roomsApi'
+import { ClassFile } from '../../classroom/classFile.ts'
+import { teacherSecretIn } from '../../classroom/teacherSecret.ts'
+import { isSameSecret } from '../../data/secretFile.ts'
+import { done, refusal } from '../refusal.ts'
+import type { Outcome, Refusal } from '../refusal.ts'
+import type { RoomSlot } from '../roomSlot.ts'
+import type { Management } from './management.ts'
+import { checkTitle, OrderId, Settings } from './requests.ts'
+import type { Caller } from './requests.ts'
+
+export const OwnerCall = v.variant('kind', [
+  v.object({ kind: v.literal('rename'), title: v.string() }),
+  v.object({ kind: v.literal('delete') }),
+  v.object({ kind: v.literal('terms') }),
+  v.object({ kind: v.literal('copy'), settings: Settings, requestId: OrderId })
+])
+
+const NOT_OWNER = refusal(
+  403,
+  'not-owner',
+  'This link does not own the room. If it has been replaced, ask the server’s operator for the new one.'
+)
+const MAIN_ROOM = refusal(403, 'main-room', 'This is the server’s main room, which belongs to its operator.')
+const NO_MORE_ROOMS = refusal(
+  403,
+  'may-not-make-rooms',
+  'The permission with which this room was made has been withdrawn. Ask the server’s operator for a link that makes rooms.'
+)
+
+export function infoOf({ name, record }: RoomSlot, { rooms, visitorsMakeRooms }: Management): RoomInfo {
+  return { name, title: record.title, expiresAt: record.expiresAt, hasOtherRooms: rooms.hasOthers, visitorsMakeRooms }
+}
+
+export async function executeForOwner(
+  call: v.InferOutput<typeof OwnerCall>,
+  caller: Caller,
+  slot: RoomSlot,
+  management: Management
+): Promise<Outcome<unknown>> {
+  const secret = await teacherSecretIn(slot.folder)
+    .stored()
+    .catch(() => null)
+  if (!isSameSecret(secret, caller.credential)) return NOT_OWNER
+  const maker = slot.record.madeBy
+  switch (call.kind) {
+    case 'rename': {
+      const title = checkTitle(call.title)
+      const renamed = title.ok ? await slot.rename(title.value) : title
+      return renamed.ok ? done(infoOf(slot, management)) : renamed
+    }
+    case 'delete':
+      return slot.name === null ? MAIN_ROOM : management.delete(slot, 'its owner')
+    case 'terms':
+      return withdrawalOf(slot, management) ?? management.maker.termsFor({ maker, network: caller.network })
+    case 'copy':
+      return withdrawalOf(slot, management) ?? management.make(call, caller, { maker, questions: questionsOf(slot) })
+  }
+}
+
+/** A class stores its questions before it acknowledges them, so the file is current even while the room is awake. */
+const questionsOf = ({ folder, report }: RoomSlot) => new ClassFile(folder, report).read()?.prepared
+
+function withdrawalOf({ problem, record: { madeBy } }: RoomSlot, management: Management): Refusal | null {
+  // A room whose record is damaged has no known maker.
+  if (problem !== null) return NO_MORE_ROOMS
+  if (madeBy.kind === 'link') return management.links.all.some(({ id }) => id === madeBy.id) ? null : NO_MORE_ROOMS
+  return madeBy.kind === 'operator' || management.visitorsMakeRooms ? null : NO_MORE_ROOMS
+}

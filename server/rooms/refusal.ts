@@ -1,0 +1,32 @@
+/** Why the server does not serve a request about a room. */
+import type { ApiFailure } from '#shared/apiResult'
+import { NO_SUCH_ROOM } from '#shared/rooms/roomsApi'
+import type { Result } from '#core/result'
+
+export interface Refusal extends ApiFailure {
+  status: number
+  /** Whether another server behind the same proxy might serve the request. */
+  mayBeElsewhere?: true
+}
+
+export type Outcome<T> = Result<T, Refusal>
+
+export const done = <T>(value: T): Outcome<T> => ({ ok: true, value })
+
+export const refusal = (status: number, code: string, message: string): Refusal => ({
+  ok: false,
+  status,
+  code,
+  message
+})
+
+export const notHere = (status: number, code: string, message: string): Refusal => ({
+  ...refusal(status, code, message),
+  mayBeElsewhere: true
+})
+
+export const UNKNOWN_ROOM = notHere(
+  404,
+  NO_SUCH_ROOM,
+  'There is no room at this address. It may have been deleted or have expired. Check the address, or ask its owner for a new link.'
+)
