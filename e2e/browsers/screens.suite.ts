@@ -4,6 +4,7 @@
  */
 import { afterAll, describe, expect, it } from 'vitest'
 import { serverStatus } from '../support/node.ts'
+import { operatorUrlOf } from '../support/roomScreens.ts'
 import { invitationHashOf, teacherUrlOf } from '../support/teacherUrl.ts'
 import { ENGINES, LAPTOP, PHONE } from './support/driver.ts'
 import { layoutFaults, waitForStableLayout } from './support/layout.ts'
@@ -132,6 +133,30 @@ const SCREENS: Screen[] = [
       await load(tab, room, 'student', await invitationHashOf(room.server))
     },
     ready: '.options'
+  },
+  {
+    name: 'rooms-operator',
+    reach: async (tab, room) => load(tab, room, 'operator', new URL(await operatorUrlOf(room.server)).hash),
+    ready: 'main table'
+  },
+  { name: 'rooms-manage', reach: click(/^Manage/), ready: 'dialog[open] dl' },
+  { name: 'rooms-form', reach: '#/rooms/new', ready: 'main form' },
+  {
+    name: 'rooms-links',
+    async reach(tab) {
+      await tab.fill(/^Title/, 'Distributed Systems')
+      await tab.click(/^Make the room/)
+    },
+    ready: '.qr img'
+  },
+  { name: 'rooms-mine', reach: '#/rooms', ready: 'main li' },
+  {
+    name: 'rooms-owner',
+    async reach(tab) {
+      await tab.click(/^Distributed Systems/)
+      await tab.click(/^This room/)
+    },
+    ready: '.teacher input[type=password]'
   }
 ]
 

@@ -5,13 +5,14 @@ import { audit } from '../support/axe.ts'
 import { Classroom, press, VOTES_MS } from '../support/classroom.ts'
 import { showTab } from '../support/page.ts'
 import { withReport } from '../support/report.ts'
+import { openTeachersScreen, submitRoomForm } from '../support/roomScreens.ts'
 import { startServer } from '../support/server.ts'
 import type { RunningServer, ServerOptions } from '../support/server.ts'
 import { waitForResult } from '../support/teacher.ts'
 import { scaleTimeout, waitFor } from '../support/wait.ts'
 
 const NO_ANCHOR = 'This room pauses if more than about a third of its validators vanish at once.'
-const ADVICE = '“New group…” opens an anchored room'
+const ADVICE = 'Under “This room…”, you can start another that the server anchors'
 
 async function serve(options: ServerOptions = {}): Promise<RunningServer> {
   const server = await startServer(options)
@@ -109,17 +110,14 @@ it('runs an even and an uneven split, and finalises again after Ctrl-C when ever
   )
 })
 
-it('offers “New group…” as the way to an anchored room only if it opens one', async () => {
-  const old = await serve({ args: ['--recovery', 'proven'] })
-  const { teacher } = await openClass(old)
-  await teacher.getByText(NO_ANCHOR).waitFor()
-  expect(await teacher.getByText(ADVICE).count()).toBe(0)
+it('offers another room as the way to an anchored one', async () => {
+  const { teacher } = await openClass(await serve({ args: ['--recovery', 'proven'] }))
+  await teacher.getByText(`${NO_ANCHOR} ${ADVICE}`).waitFor()
 
-  await old.kill('SIGTERM')
-  const server = await serve({ port: old.port, dataDir: old.dataDir })
-  await teacher.getByText(ADVICE).waitFor()
-  await press(teacher, 'New group…')
-  await press(teacher, 'Open a new room')
-  await teacher.getByText(NO_ANCHOR).waitFor({ state: 'detached' })
-  expect(await statusOf(server)).toMatchObject({ room: { recovery: 'anchored' } })
+  await press(teacher, 'This room…')
+  await press(teacher, 'Start another room…')
+  const { url } = await submitRoomForm(teacher, 'Anchored')
+  await openTeachersScreen(teacher)
+  expect(await teacher.getByText(NO_ANCHOR).count()).toBe(0)
+  expect(await (await fetch(`${url}api/status`)).json()).toMatchObject({ room: { recovery: 'anchored' } })
 })

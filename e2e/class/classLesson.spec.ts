@@ -46,7 +46,7 @@ describe('a classroom lesson', () => {
     () => server.output()
   )
 
-  it('lets the teacher use only the keyboard to run a prediction exercise, a partition, an equivocation and a rewind, and to open a new group', () =>
+  it('lets the teacher use only the keyboard to run a prediction exercise, a partition, an equivocation and a rewind, and leads a student to a new chain', () =>
     report('lesson', async () => {
       room = await Classroom.open(server)
       const { students, teacher, projector } = room
@@ -166,15 +166,14 @@ describe('a classroom lesson', () => {
         '"Ben",1,1,1,"Neither half","Neither half","correct"'
       ])
 
-      await press(teacher, 'New group…')
-      await press(teacher, 'Open a new room')
+      await room.teach({ kind: 'next' })
       const first = students[0]!
       await showTab(first)
       await first.getByRole('button', { name: 'Join the new room' }).waitFor({ timeout: scaleTimeout(VOTES_MS) })
       await press(first, 'Join the new room')
       await first.getByLabel(CODE_FIELD).fill(await projector.locator('.join-code').innerText())
       await press(first, 'Join as Anna')
-      await waitForProjector('the first student of the new group', 'One student is here.', VOTES_MS)
+      await waitForProjector('the first student on the new chain', 'One student is here.', VOTES_MS)
       await waitForProjector('the name that she had', 'Anna')
       await first.getByRole('button', { name: 'Change my name' }).waitFor()
     }))

@@ -110,6 +110,7 @@ describe('a class without a server', () => {
       )
 
       await press(teacher, 'New group…')
+      await teacher.getByText('To meet the same students next week, press').waitFor()
       await press(teacher, 'Open a new room')
       const rooms = await waitFor(
         'all tabs in one new room',

@@ -149,10 +149,9 @@ describe('the teacher’s own questions', () => {
       )
     }))
 
-  it('stay for a new group, which a student joins under the same name', () =>
-    report('new group', async () => {
-      await press(teacher, 'New group…')
-      await press(teacher, 'Open a new room')
+  it('stay with a new chain, which a student joins under the same name', () =>
+    report('new chain', async () => {
+      await room.teach({ kind: 'next' })
       await remote.getByText('0 of 7 asked').waitFor()
       await press(student, 'Join the new room')
       await student.getByLabel(CODE_FIELD).fill((await room.teach()).invitation.code)

@@ -1,4 +1,4 @@
-/** Takes a group of three through two lessons on the teacher's screen, and then opens a new group. */
+/** Takes a group of three through two lessons on the teacher's screen, and then starts a new chain, which has a new group. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { audit } from '../support/axe.ts'
@@ -95,9 +95,6 @@ it('starts the next lesson with the same group, and lists those who are absent',
   report('next lesson', async () => {
     await press(teacher, 'End the class')
     for (const student of [ben, cy]) await student.context().close()
-    await press(teacher, 'New group…')
-    await teacher.getByText('To meet the same students next week, press “Start the next lesson” instead.').waitFor()
-    await press(teacher, 'Keep this group')
     await press(teacher, 'Start the next lesson')
     for (const name of ['Ben', 'Cy']) await rowOf(name).getByText('absent').waitFor()
     await room.asStudent(ada, () => room.waitForProjector('the student who has come again', 'One student is here.'))
@@ -180,8 +177,7 @@ it('erases a removed student, and a student of an earlier group, from every less
     await rowOf('Cyra').waitFor({ state: 'detached' })
     expect(Object.keys(recordsOf(await downloadTerm(teacher)))).toEqual(['Ada', 'Ben'])
 
-    await press(teacher, 'New group…')
-    await press(teacher, 'Open a new room')
+    await room.teach({ kind: 'next' })
     await teacher.getByRole('heading', { name: /^Earlier group/ }).waitFor({ timeout: scaleTimeout(FINAL_MS) })
     expect(await rowOf('Ben').count()).toBe(0)
     await press(teacher, /^Erase a student/)

@@ -4,7 +4,6 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { appIn } from '../support/apps.ts'
 import { Classroom, FINAL_MS, press } from '../support/classroom.ts'
 import { startFilterProxy } from '../support/filterProxy.ts'
-import { serverStatus } from '../support/node.ts'
 import { showScreen } from '../support/page.ts'
 import { startServer } from '../support/server.ts'
 import type { RunningServer } from '../support/server.ts'
@@ -222,23 +221,18 @@ it('reloads a page whose styles were lost twice', async () => {
   await phone.getByLabel('Your name, shown to the class').waitFor()
 })
 
-// This ends the room, so it comes last.
-it('runs an experiment once and opens one new room, although each of those commands is cut twice', async () => {
+// This ends the lesson, so it comes last.
+it('runs an experiment once, although each of its commands is cut twice', async () => {
   const teacher = await visit(room.address)
   await teacher.getByRole('button', { name: /^Split the room/ }).waitFor()
   const counts = await cutEachKindTwice(teacher)
-  const newRooms = new Set<string>()
-  const { networkId: firstRoom } = await serverStatus(server.url)
-  teacher.on('request', async () => newRooms.add((await serverStatus(server.url).catch(() => null))?.networkId))
 
-  for (const button of [/^Pause all/, 'Run it now', 'Back to normal', 'Done', 'End the class', 'New group…'])
+  for (const button of [/^Pause all/, 'Run it now', 'Back to normal', 'Done', 'End the class'])
     await press(teacher, button)
-  await press(teacher, 'Open a new room')
-  await expect.poll(() => counts.get('/api/class next'), { timeout: scaleTimeout(FINAL_MS) }).toBe(3)
-  await teacher.getByRole('button', { name: /^Pause all/, disabled: false }).waitFor()
+  await expect.poll(() => counts.get('/api/class end'), { timeout: scaleTimeout(FINAL_MS) }).toBe(3)
+  await teacher.getByRole('button', { name: 'Start the next lesson' }).waitFor()
 
   const commands = ['begin', 'normal', 'clear', 'end']
   expect(commands.map(kind => counts.get(`/api/class ${kind}`))).toEqual(commands.map(() => 3))
-  expect([...newRooms].filter(id => id !== undefined && id !== firstRoom)).toHaveLength(1)
   expect(await teacher.getByText(/did not respond|still running/).count()).toBe(0)
 })

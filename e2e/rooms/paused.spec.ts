@@ -40,14 +40,14 @@ it('every screen reports that a class has lost its quorum, and the page labels t
 
       const remedies = teacher.getByRole('region', { name: 'The room is paused.' })
       expect(await remedies.innerText()).toMatch(
-        /To lose nothing.*same browser.*forced restart.*are lost.*new room.*stay/s
+        /To lose nothing.*same browser.*forced restart.*are lost.*new chain.*stay/s
       )
       expect(await auditView(teacher, 'the remedies')).toEqual([])
       expect(server.output()).toMatch(/To lose nothing.*same browser.*--re-anchor.*--new-network/s)
 
       await teacher.setViewportSize({ width: 390, height: 664 })
-      await press(teacher, 'Start a new room…')
-      const question = teacher.getByRole('alert', { name: 'New group' })
+      await press(teacher, 'Start a new chain…')
+      const question = teacher.getByRole('alert', { name: 'Start a new chain' })
       expect((await question.boundingBox())!.y, 'the question’s distance from the top').toBeGreaterThanOrEqual(0)
       await question.getByRole('button').last().click()
 

@@ -64,7 +64,7 @@ it.runIf(hasSmallDisks())('a class is told about the full disk, and its teacher 
     await showTab(student)
     disk.fill()
     for (const page of room.pages) await notice(page).waitFor({ timeout: FINAL_MS })
-    expect(await room.teacher.getByRole('button', { name: /Force a restart|Start a new room/ }).count()).toBe(0)
+    expect(await room.teacher.getByRole('button', { name: /Force a restart|Start a new chain/ }).count()).toBe(0)
     disk.free()
     for (const page of room.pages) await notice(page).waitFor({ state: 'detached', timeout: FINAL_MS })
   })

@@ -6,6 +6,7 @@ import { sharedBrowser } from '../support/chromium.ts'
 import { joinTab, waitForStatus } from '../support/node.ts'
 import { openPage, showScreen } from '../support/page.ts'
 import { reporter } from '../support/report.ts'
+import { operatorUrlOf } from '../support/roomScreens.ts'
 import { startServer, type RunningServer } from '../support/server.ts'
 import { teacherUrlOf } from '../support/teacherUrl.ts'
 import { waitFor } from '../support/wait.ts'
@@ -183,13 +184,16 @@ describe('an address', () => {
     })
   )
 
-  it('of a room or a class opens its own page', async () => {
+  it('of a room, a class or the server’s rooms opens its own page', async () => {
     const context = await (await sharedBrowser()).newContext()
     for (const [url, ready] of [
       [`${server.url}/#/room/${'ab'.repeat(32)}`, '.room h1'],
       [await teacherUrlOf(server), '.teacher h1'],
       [`${server.url}/#/class`, '.projector h1'],
-      [`${server.url}/#/class/past`, 'input[type=file]']
+      [`${server.url}/#/class/past`, 'input[type=file]'],
+      [`${server.url}/#/rooms`, 'h2:text-is("Your rooms")'],
+      [`${server.url}/#/rooms/new`, 'h1:text-is("Make a room")'],
+      [await operatorUrlOf(server), 'main table']
     ] as const) {
       const visitor = await openPage(context, url)
       await visitor.locator(ready).first().waitFor({ state: 'attached' })

@@ -14,7 +14,8 @@ import type { Author, HostedApps } from './hostedApps.ts'
 const NO_CHANNELS: ApiFailure = {
   ok: false,
   code: 'no-channels',
-  message: 'This room has older rules, without the channels that applications need. Press “New group…” for a new room.'
+  message:
+    'This room has older rules, without the channels that applications need. Under “This room…”, start another one.'
 }
 
 type Acceptance = Extract<AppCommand, { kind: 'accept' | 'show' }>

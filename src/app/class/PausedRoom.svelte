@@ -1,18 +1,20 @@
 <script lang="ts">
   import type { ClassBoard, ClassPause } from '#shared/classroom/classroom'
   import { pauseText } from '../i18n/class/pausedRoom.ts'
+  import Confirmation from '../ui/Confirmation.svelte'
   import { pauseDetail } from './pauseDetail.ts'
 
   interface Props {
     pause: ClassPause
     board: ClassBoard
     onrestart: () => void
-    onnewroom: () => void
+    onnewchain: () => Promise<unknown>
   }
   /** Tells the teacher that the room is paused, and how to lose nothing. Only then does it offer the other remedies. */
-  let { pause, board, onrestart, onnewroom }: Props = $props()
+  let { pause, board, onrestart, onnewchain }: Props = $props()
   const text = pauseText.restart
   let isConfirming = $state(false)
+  let newChain = $state<'asked' | 'starting' | null>(null)
   const isRestored = $derived(pause.cause === 'restored')
   const effects = $derived(isRestored ? [text.effects[0], pauseText.restoredRisk] : text.effects)
   /** A room whose anchor has its seat resumes by itself, unless that anchor was restored. */
@@ -26,6 +28,11 @@
   function restart() {
     isConfirming = false
     onrestart()
+  }
+  async function startNewChain() {
+    newChain = 'starting'
+    await onnewchain()
+    newChain = null
   }
 </script>
 
@@ -59,10 +66,23 @@
         {/if}
       </div>
       <div class="remedy">
-        <p>{pauseText.losses.newRoom}</p>
-        <button class="button" type="button" onclick={onnewroom}>{pauseText.newRoom}</button>
+        <p>{pauseText.losses.newChain}</p>
+        <button class="button" type="button" disabled={newChain === 'starting'} onclick={() => (newChain = 'asked')}>
+          {newChain === 'starting' ? pauseText.newChain.starting : pauseText.newChain.open}
+        </button>
       </div>
     </div>
+    {#if newChain === 'asked'}
+      <Confirmation
+        name={pauseText.newChain.name}
+        labels={pauseText.newChain}
+        isDestructive
+        onyes={startNewChain}
+        onno={() => (newChain = null)}
+      >
+        <p>{pauseText.newChain.sure}</p>
+      </Confirmation>
+    {/if}
   {/if}
 </section>
 

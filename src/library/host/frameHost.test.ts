@@ -99,7 +99,7 @@ it('limits the pending actions, and shows them to a reloaded frame but not to an
 })
 
 it.each([
-  ['too-many-channels', /used up its channels.*New group/],
+  ['too-many-channels', /used up its channels.*start another room/],
   ['channel-full', /“Reset”/]
 ])('tells the application and its user of %s', async (code, remedy) => {
   const { node, events } = await openFrame(openSource({ ok: false, code, message: 'No.' }).source)

@@ -1,12 +1,18 @@
 <script lang="ts">
+  import type { RoomInfo } from '#shared/rooms/roomsApi'
   import { classText } from '#app/i18n/class/classroom'
   import { teacherText as text } from '#app/i18n/class/teacherScreen'
+  import { thisRoomText } from '#app/i18n/rooms/thisRoom'
+  import { pageRoom } from '#app/rooms/pageAddress'
+  import { askRoomInfo } from '#app/session/roomsClient'
+  import Confirmation from '#app/ui/Confirmation.svelte'
+  import FailedPart from '#app/ui/FailedPart.svelte'
   import AddressPicker from '../address/AddressPicker.svelte'
+  import { urlOfAddress } from '../address/classAddress.ts'
   import { rulesText } from '../boardText.ts'
   import type { ClassClient, SendCommand } from '../classClient.svelte.ts'
   import { attendanceText, voterCountText } from '../classStatus.ts'
   import ClassCode from './ClassCode.svelte'
-  import Confirmation from '#app/ui/Confirmation.svelte'
   import TeacherPhoneCode from './TeacherPhoneCode.svelte'
 
   /** The top of the teacher's screen: who is here, how to join, and the steps from one lesson or group to the next. */
@@ -15,6 +21,11 @@
   let confirming = $state<'end' | 'group' | null>(null)
   let isOpening = $state(false)
   let offersPhone = $state(false)
+  let room = $state.raw<RoomInfo | null>(null)
+  let isManaging = $state(false)
+  let manageButton = $state<HTMLElement>()
+  const hasServer = $derived(client.advertised !== null)
+  const isConnected = $derived(client.error === null)
 
   /** The summaries tell each student whether their answer is right, which *Continue the class* cannot take back. */
   const isAnswering = $derived(
@@ -24,8 +35,14 @@
     if (!isAnswering && confirming === 'end') confirming = null
   })
 
-  export function offerNewGroup(): void {
-    confirming = 'group'
+  // Another screen may have renamed the room, or the server may have been away at first.
+  $effect(() => {
+    if (hasServer && isConnected) void askRoomInfo(pageRoom()).then(reply => reply.ok && (room = reply.value))
+  })
+
+  function closePanel() {
+    isManaging = false
+    manageButton?.focus()
   }
   function toggleEnd() {
     confirming = null
@@ -41,9 +58,12 @@
 
 <header class="stack">
   <div class="top flow apart">
-    <div>
+    <div class="names">
       <a class="back" href="#/">‹ {classText.mainPage}</a>
-      <h1 tabindex="-1">{classText.title}</h1>
+      <div class="heading">
+        <h1 tabindex="-1">{classText.title}</h1>
+        {#if room?.title}<p class="muted truncate" dir="auto" title={room.title} translate="no">{room.title}</p>{/if}
+      </div>
     </div>
     <div class="actions">
       <a class="button" href="#/class{client.projectorKey && `/projector=${client.projectorKey}`}" target="_blank">
@@ -74,11 +94,38 @@
       <button class="button" type="button" onclick={() => (isAnswering ? (confirming = 'end') : toggleEnd())}>
         {board.isOver ? classText.goOn : classText.endClass}
       </button>
-      <button class="button new-group" type="button" disabled={isOpening} onclick={offerNewGroup}>
-        {isOpening ? text.newGroup.opening : text.newGroup.open}
-      </button>
+      {#if hasServer}
+        <button
+          class="button last"
+          type="button"
+          disabled={room === null}
+          aria-expanded={isManaging}
+          bind:this={manageButton}
+          onclick={() => (isManaging = !isManaging)}
+        >
+          {text.thisRoom}
+        </button>
+      {:else}
+        <button class="button last" type="button" disabled={isOpening} onclick={() => (confirming = 'group')}>
+          {isOpening ? text.newGroup.opening : text.newGroup.open}
+        </button>
+      {/if}
     </div>
   </div>
+  {#if room?.expiresAt}<p class="small caution">{thisRoomText.expiry(room.expiresAt)}</p>{/if}
+  {#if isManaging && room && client.advertised}
+    {#await import('#app/rooms/owner/OwnerPanel.svelte') then { default: OwnerPanel }}
+      <OwnerPanel
+        info={room}
+        publicUrl={urlOfAddress(client.advertised.address)}
+        secret={client.secret!}
+        onrename={renamed => (room = renamed)}
+        onclose={closePanel}
+      />
+    {:catch}
+      <FailedPart />
+    {/await}
+  {/if}
   {#if offersPhone && client.advertised}
     <TeacherPhoneCode advertised={client.advertised} secret={client.secret!} onclose={() => (offersPhone = false)} />
   {/if}
@@ -132,6 +179,20 @@
   .top {
     align-items: end;
   }
+  /* The title arrives later and can be long, and must not move the buttons. */
+  .names {
+    flex: 1 1 12rem;
+    min-width: 0;
+  }
+  .heading {
+    display: flex;
+    align-items: baseline;
+    gap: var(--gap-3);
+  }
+  .heading p {
+    font-size: var(--step-1);
+    line-height: 1.2;
+  }
   .back {
     display: inline-grid;
     align-items: center;
@@ -143,7 +204,7 @@
   /* Here the buttons start at the left. The place of *End the class* must go to the button that undoes it. */
   @media (max-width: 899px) {
     .next-lesson,
-    .new-group {
+    .last {
       order: 1;
     }
   }

@@ -55,7 +55,6 @@
   let offerCount = $state(0)
   let returnsCard = $state<HTMLElement>()
   const returnsVisibility = new ElementVisibility()
-  let header: TeacherHeader
   let lessonCard: LessonCard
   let teacherApps = $state<TeacherApps>()
 
@@ -128,22 +127,17 @@
 </script>
 
 <div class={['teacher', { hall: needsSearch(board, rows) }]}>
-  <TeacherHeader bind:this={header} {client} {sendCommand} />
+  <TeacherHeader {client} {sendCommand} />
   <main class="stack far">
     {#if client.saveFailure}<p class="caution" role="alert">{client.saveFailure}</p>{/if}
     {#if lacksCommittee}<p class="caution">{hallText.noCommittee}</p>{/if}
-    {#if client.noAnchor}
-      <p class="small muted">
-        {teacherText.noAnchor}
-        {#if client.noAnchor.isNextAnchored}{teacherText.nextIsAnchored}{/if}
-      </p>
-    {/if}
+    {#if client.noAnchor}<p class="small muted">{teacherText.noAnchor} {teacherText.toAnchor}</p>{/if}
     {#if board.paused}
       <PausedRoom
         {board}
         pause={board.paused}
         onrestart={() => sendCommand({ kind: 'restart' })}
-        onnewroom={() => header.offerNewGroup()}
+        onnewchain={() => sendCommand({ kind: 'next' })}
       />
     {/if}
     <LessonCard

@@ -46,7 +46,7 @@ export const hallText = {
   seatIn: (ms: number) => `next, in ${roughly(ms)}`,
   choose: 'Select students on the committee, or select none for a random choice',
   noCommittee:
-    'This room has no committee, so every student votes, and above about 30 its blocks slow down. “New group…” opens a room with one, unless the server runs with --committee 0 or --leak.',
+    'This room has no committee, so every student votes, and above about 30 its blocks slow down. Under “This room…”, start another room to get one, unless the server runs with --committee 0 or --leak.',
 
   // --------------------------------------------------------------------------------------- student
   joinLead:

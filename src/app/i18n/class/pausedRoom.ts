@@ -36,8 +36,8 @@ export const pauseText = {
     restart:
       'A forced restart continues with those present. Any blocks that the others finalised without this server are lost.',
     restoredRestart: 'A forced restart continues from this server’s data. Any final blocks that it lacks are lost.',
-    newRoom:
-      'A new room has an empty chain, and a new list of students and code. Balances and memes stay in the old room, and results under “Past lessons”.'
+    newChain:
+      'A new chain starts without balances or memes, and with a new list of students and code. The address and your questions stay, and so do the results, under “Past lessons”.'
   },
   resumesWhenVoting: 'The room resumes by itself when enough validators vote.',
   diskFull: 'The server’s disk is full, so the server cannot vote. The room resumes by itself once there is space.',
@@ -47,7 +47,7 @@ export const pauseText = {
     restored: 'The server’s data may be a backup, so it signs nothing until the teacher decides how to continue.'
   },
   restoredRisk:
-    'The room may have finalised blocks after the backup was made. A restart can lose them, whereas a new room cannot contradict them.',
+    'The room may have finalised blocks after the backup was made. A restart can lose them, whereas a new chain cannot contradict them.',
   freeDisk: 'Delete or move some other files on the computer that runs the server, and leave the server running.',
   tellOperator: 'Tell the person who runs the server.',
   enoughPresent: 'Enough validators are here, and the room resumes by itself once their nodes are in step again.',
@@ -72,6 +72,14 @@ export const pauseText = {
     confirm: 'Continue with those present'
   },
   newRoom: 'Start a new room…',
+  newChain: {
+    open: 'Start a new chain…',
+    name: 'Start a new chain',
+    sure: 'This ends the lesson and sets the present chain aside. Your students must then join again.',
+    yes: 'Start the new chain',
+    no: 'Keep this chain',
+    starting: 'Starting the new chain…'
+  },
   restart: {
     open: 'Force a restart…',
     title: 'Force a restart with those present?',

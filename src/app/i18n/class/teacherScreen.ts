@@ -16,6 +16,8 @@ export const teacherText = {
     no: 'Keep the question open'
   },
   nextLesson: 'Start the next lesson',
+  thisRoom: 'This room…',
+  /** For a class that a tab hosts. On a server, another group gets a room of its own. */
   newGroup: {
     open: 'New group…',
     name: 'New group',
@@ -39,7 +41,7 @@ export const teacherText = {
   },
   dismiss: 'Dismiss',
   noAnchor: 'This room pauses if more than about a third of its validators vanish at once.',
-  nextIsAnchored: '“New group…” opens an anchored room, which this server can resume without them.',
+  toAnchor: 'Under “This room…”, you can start another that the server anchors, and can resume without them.',
   replay: {
     notice: (time: string) => `The projector shows the class as it was ${time}. The phones show the present.`,
     end: 'End the replay',

@@ -16,7 +16,7 @@ export const anchorText = {
   serverRestored: 'The server’s data may be a backup, so it signs nothing until its operator decides how to continue.',
   operatorChooses: 'The operator brings back the newest data, which loses nothing.',
   operatorChoosesNote:
-    'If that is gone, a forced restart can discard the blocks that became final after the backup, and a new room leaves all of them behind.',
+    'If that is gone, a forced restart can discard the blocks that became final after the backup, and a new chain leaves all of them behind.',
   restored: 'This node is the room’s authority and runs from a backup, so it signs nothing.',
   restoredNote: 'It may have signed blocks that the backup lacks, and could contradict them.',
   restoredHelp:

@@ -58,7 +58,7 @@ export const appText = {
     notSent: (reason: string) => `An action was not sent. ${reason}`,
     excluded: 'An excluded node cannot send actions. Press “Rejoin” above.',
     noChannelLeft:
-      'An action was not sent, because the room or this agent has used up its channels. Each application and each reset takes new ones. “New group…” on the teacher’s screen opens a room with free channels.',
+      'An action was not sent, because the room or this agent has used up its channels. Each application and each reset takes new ones. The teacher can start another room, which has free channels.',
     channelGone:
       'This application’s actions are gone: it was idle for a day, and the room gave its channel to another. “Reset” on the teacher’s screen starts it again.',
     channelFull:

@@ -45,8 +45,6 @@ export const makeRoomText = {
   stays: 'The room stays until you or the server’s operator delete it.',
   recentBlocksOnly: 'It keeps only its recent blocks.',
   roomsLeft: (count: number) => `You can make ${plural(count, 'more room')}.`,
-  noRoomsLeft:
-    'You cannot make another room at the moment. Delete one of yours, or ask the person who runs this server.',
 
   made: {
     heading: (title: string) => `“${isolate(title)}” is ready`,

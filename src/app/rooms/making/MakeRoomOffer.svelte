@@ -27,6 +27,8 @@
     {:else if !hasRevokedLink}
       <p class="muted">{text.needsLink}</p>
     {/if}
+  {:else if permission.code !== 'server-unreachable'}
+    <p class="muted">{permission.message}</p>
   {/if}
 {/await}
 

@@ -84,9 +84,8 @@
     {#if terms.lifetimeDays === null}{text.stays}{/if}
     {text.limits(terms)}
     {#if !terms.keepsHistory}{text.recentBlocksOnly}{/if}
-    {#if terms.roomsLeft > 0 && terms.roomsLeft <= FEW_ROOMS}{text.roomsLeft(terms.roomsLeft)}{/if}
+    {#if terms.roomsLeft <= FEW_ROOMS}{text.roomsLeft(terms.roomsLeft)}{/if}
   </p>
-  {#if terms.roomsLeft === 0}<p class="caution">{text.noRoomsLeft}</p>{/if}
   <div class="flow">
     <button class="button primary" type="submit">{text.make}</button>
     <RequestStatus {request} busy={text.making} />
