@@ -14,6 +14,8 @@ describe('readOptions', () => {
     expect(readOptions([], {})).toEqual({
       host: '127.0.0.1',
       port: 8080,
+      visitorsMakeRooms: false,
+      sleepAfterMs: 600_000,
       allowedHosts: [],
       iceServers: [],
       dataDirectory: './data',
@@ -115,6 +117,8 @@ describe('readOptions', () => {
       QUORUMBLE_BLOCK_INTERVAL: '500'
     }
     expect(readOptions([], env)).toEqual({
+      visitorsMakeRooms: false,
+      sleepAfterMs: 600_000,
       allowedHosts: [],
       iceServers: [],
       reopen: null,
