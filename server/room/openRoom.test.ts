@@ -34,6 +34,7 @@ async function open(folder: string, ...flags: string[]) {
     localRelay: relay,
     relayLimits: RELAY_LIMITS,
     teacherHosts: new Set(),
+    mayReplaceChain: () => true,
     holdsLock: false
   })
   opening.defer(room.close)

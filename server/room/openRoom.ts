@@ -26,6 +26,8 @@ import type { RoomOptions } from '../serverOptions.ts'
 import { NodeRunner } from './nodeRunner.ts'
 import type { RoomHost } from './roomHost.ts'
 
+const CHAIN_WORKS = 'This room is not paused, so it keeps its chain. For another group, start another room.'
+
 export interface OpenedRoom extends Site {
   /** The network with which the room was opened. A new chain replaces it. */
   networkId: string
@@ -81,7 +83,7 @@ export async function openRoom(options: RoomOptions, host: RoomHost, founding = 
     secret,
     address: host.address,
     now: () => Date.now(),
-    next: () => runner.startNextNetwork(),
+    next: async () => (host.mayReplaceChain() ? runner.startNextNetwork() : CHAIN_WORKS),
     shownApp: network => apps.shownIn(network),
     eraseOffers: keys => apps.eraseAuthors(keys),
     file: classFile,

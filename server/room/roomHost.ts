@@ -22,6 +22,8 @@ export interface RoomHost {
   /** The multiaddr at which the simulated students reach it. */
   localRelay: string
   relayLimits: RelayLimits
+  /** Whether the teacher may replace the chain now. The old one stays on the disk, and has a count in the state folder. */
+  mayReplaceChain: () => boolean
   /** Whether the host has locked the room's folder. Otherwise the room locks it while it is open. */
   holdsLock: boolean
 }

@@ -142,6 +142,14 @@ describe('an owner', () => {
     expect(old.group.students).toHaveLength(1)
   })
 
+  it('cannot replace a chain that works', LONG, async () => {
+    const room = await (await serveRooms()).make()
+    const { networkId } = await room.status()
+    await room.enter(1, 'Ada')
+    expect(await room.teach({ kind: 'next' })).toMatchObject({ status: 409, code: 'room-unchanged' })
+    expect(await room.teach()).toMatchObject({ board: { networkId }, group: { students: [{ name: 'Ada' }] } })
+  })
+
   it('loses the room when the operator replaces the link', LONG, async () => {
     const server = await serveRooms()
     const room = await server.make()

@@ -91,6 +91,7 @@ function hostOf(slot: RoomSlot, { address, openNode, options, relayLimits }: Ser
     publicRelays: () => publicMultiaddrs({ ...options, path }),
     localRelay: localMultiaddr(options.host, options.port, path),
     relayLimits,
+    mayReplaceChain: () => slot.name === null || slot.activity.halt !== null,
     // The main room's folder holds all the others, so the server keeps it locked.
     holdsLock: slot.name === null
   }
