@@ -213,9 +213,9 @@ export async function renderApiPage(examples: readonly ApiExample[], previous = 
   }
   return `# HTTP API
 
-The server provides this API on the same port as the web page (see [Hosting](../guides/hosting.md)). Every endpoint under \`/api\` returns JSON, or a stream of it. The [OpenAPI description](../openapi.json) has every parameter, response and error code.
+The server provides this API on the same port as the web page (see [Hosting](../guides/hosting.md)). Every endpoint under \`/api\` returns JSON, or a stream of it. Each room has the whole API below its own address, such as \`/r/<name>/api/status\`, except for \`/metrics\`. An unknown room answers 404 with the code \`no-such-room\`. The [OpenAPI description](../openapi.json) has every parameter, response and error code.
 
-- **Cross-origin requests** are allowed (CORS, including preflights), because the API exposes only data that is already public in the room. The exceptions are \`/api/class\` and \`/api/class/past\`, which send no CORS headers.
+- **Cross-origin requests** are allowed (CORS, including preflights), because the API exposes only data that is already public in the room. The exceptions are \`/api/class\` and \`/api/class/past\`, which send no CORS headers, and the page's own routes for managing rooms.
 - **Errors** are \`{"code","message"}\` with an appropriate HTTP status. The code is stable, and the message explains what went wrong and what to do. After a 503, try again.
 - **Lists** are \`{"items","total","next"}\`, with at most 100 items per page. If \`next\` is not null, request \`?after=<next>\` to get the next page.
 - **Amounts** are in thousandths of a unit.

@@ -30,6 +30,10 @@ export const RUN_ELSEWHERE: Record<string, string> = {
 
 export const NOT_RUNNABLE: Record<string, string> = {
   'cp deploy/quorumble.service /etc/systemd/system/': 'needs root',
+  'echo QUORUMBLE_PUBLIC_URL=https://class.example >> /etc/quorumble.env': 'needs root',
+  'cp deploy/nginx.conf /etc/nginx/conf.d/quorumble.conf': 'needs root',
+  'systemctl reload nginx': 'needs root and systemd',
+  'quorumble --operator-url --data /var/lib/quorumble': 'needs the service’s data folder',
   'systemctl enable --now quorumble': 'needs root and systemd',
   'podman build --format docker -t quorumble .': 'needs a container engine',
   'podman run -p 8080:8080 -v quorumble:/data -v quorumble-state:/state quorumble': 'needs a container engine'

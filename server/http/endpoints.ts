@@ -45,7 +45,9 @@ export interface Endpoint {
 
 export const OTHER_CODES = '*'
 /** The errors of every endpoint that needs the node. */
-export const COMMON_ERRORS: NonNullable<Endpoint['errors']> = { 503: ['starting', 'stopped', 'busy'] }
+export const COMMON_ERRORS: NonNullable<Endpoint['errors']> = {
+  503: ['starting', 'stopped', 'busy', 'room-damaged', 'server-busy']
+}
 
 const count = (value: number): string => value.toLocaleString('en-GB')
 
@@ -469,9 +471,9 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     method: 'GET',
     path: '/healthz',
     summary: 'Check that the node works',
-    errors: { 503: ['starting', 'stalled'] },
+    errors: { 503: ['starting', 'stalled', 'room-damaged'] },
     description:
-      'Liveness check: 200 while the node works, otherwise 503 with the reason. A [paused room](../guides/hosting.md#when-the-room-pauses) answers 200 with `paused: true`, because restarting the server would not resume it. So does a server whose [disk is full](../guides/hosting.md#disk-space), with `storage: "full"`.',
+      'Liveness check: 200 while the node works, otherwise 503 with the reason. A [paused room](../guides/hosting.md#when-the-room-pauses) answers 200 with `paused: true`, because restarting the server would not resume it. So does a server whose [disk is full](../guides/hosting.md#disk-space), with `storage: "full"`. A [sleeping room](../guides/hosting.md#sleep) answers 200 with `asleep: true`, and stays asleep.',
     example: '/healthz'
   },
   {
@@ -480,7 +482,8 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     path: '/metrics',
     summary: 'Get the metrics',
     produces: ['text/plain'],
-    description: 'Returns the metrics of the node in the Prometheus text format.',
+    description:
+      'Returns the metrics of the main room’s node in the Prometheus text format, and wakes no room. With the [operator’s token](../guides/hosting.md#monitor-and-stop), it adds those of every other room, with the label `room`.',
     example: '/metrics'
   }
 ]

@@ -140,6 +140,10 @@ describe('an owner', () => {
     expect(fresh).toMatchObject({ board: { isOver: false }, group: { students: [] }, past: { classes: [] } })
     expect(fresh.invitation.code).not.toBe(old.invitation.code)
     expect(old.group.students).toHaveLength(1)
+
+    // The copies of one room share a limit, which is not the operator's.
+    await second.own(copy('Group C'))
+    expect((await server.main.own({ kind: 'terms' })).body.roomsLeft).toBe(98)
   })
 
   it('cannot replace a chain that works', LONG, async () => {

@@ -36,7 +36,7 @@ export async function listingOf(slot: RoomSlot): Promise<RoomListing> {
   return {
     name,
     title,
-    madeBy: madeBy.kind === 'link' ? { kind: 'link', label: madeBy.label } : madeBy,
+    madeBy: madeBy.kind === 'link' ? { kind: 'link', label: madeBy.label } : { kind: madeBy.kind },
     createdAt,
     expiresAt,
     state: room !== null ? 'awake' : problem === null ? 'asleep' : 'damaged',

@@ -56,8 +56,14 @@ export interface RoomOrder extends Applicant {
   questions?: readonly OwnQuestion[] | undefined
 }
 
-const isSameMaker = (a: Maker, b: Maker): boolean =>
-  a.kind === 'link' && b.kind === 'link' ? a.id === b.id : a.kind === b.kind
+/** Rooms with the same account count against one limit. */
+function accountOf(maker: Maker): string {
+  if (maker.kind === 'link') return maker.id
+  return (maker.kind === 'operator' && maker.copyOf) || maker.kind
+}
+
+/** An owner to whom the operator has given a room may start as many others as a link makes. */
+const maxRoomsOf = (maker: Maker): number => ROOM_LIMITS['copyOf' in maker ? 'link' : maker.kind].maxRooms
 
 export class RoomMaker {
   readonly #rooms: Rooms
@@ -102,8 +108,7 @@ export class RoomMaker {
     const others = all.slice(1)
     const hasSpace = (freeBytes(parts.options.dataDirectory) ?? Infinity) >= MIN_FREE_BYTES
     const ofServer: [number, Refusal] = [hasSpace ? MAX_ROOMS - others.length : 0, SERVER_FULL]
-    const left =
-      ROOM_LIMITS[maker.kind].maxRooms - others.filter(({ record }) => isSameMaker(record.madeBy, maker)).length
+    const left = maxRoomsOf(maker) - others.filter(({ record }) => accountOf(record.madeBy) === accountOf(maker)).length
     if (maker.kind !== 'visitor') return [ofServer, [left, MAKER_FULL]]
     this.#recent = this.#recent.filter(({ at }) => performance.now() - at < DAY_MS)
     const madeToday = this.#recent.filter(made => made.network === network).length
@@ -130,9 +135,13 @@ export class RoomMaker {
     })
     this.#rooms.find(name)
     if (maker.kind === 'visitor') this.#recent.push({ network, at: performance.now() })
-    report.info(`The room is made by ${maker.kind === 'link' ? `the link of ${maker.label}` : BY[maker.kind]}.`)
+    report.info(`The room is made by ${describe(maker)}.`)
     return done({ name, title: settings.title, secret, expiresAt })
   }
 }
 
-const BY = { operator: 'the operator', visitor: 'a visitor' }
+function describe(maker: Maker): string {
+  if (maker.kind === 'link') return `the link of ${maker.label}`
+  if (maker.kind === 'visitor') return 'a visitor'
+  return maker.copyOf === undefined ? 'the operator' : `the owner of ${maker.copyOf}`
+}

@@ -34,9 +34,11 @@ const BROWSER_KEYS = words(`
 const BROWSER_KEY_PREFIXES = words('quorumble.class. quorumble.questions. quorumble.rooms. quorumble/library/')
 const DATABASES = ["DATABASE = 'quorumble'", "'quorumble-channels'", '`quorumble/${networkId.', '`quorumble-outbox/${']
 const OTHER_OBJECT_STORES = words('settings networks leases runs channels entries heads')
-const FILE_NAMES = words('apps.json class.json class-match.json results.json testnet.json grading-seeds.csv')
-const PLAIN_FILE_NAMES = ["NAME = 'address'", "NAME = 'teacher'", "FILE = 'lengths'", "FILE = 'origin'"]
-const FOLDERS = words('node promises chain offers required')
+const FILE_NAMES = words(
+  'apps.json class.json class-match.json results.json room.json maker-links.json testnet.json grading-seeds.csv'
+)
+const PLAIN_FILE_NAMES = ["NAME = 'address'", ", 'teacher', ", ", 'operator', ", "FILE = 'lengths'", "FILE = 'origin'"]
+const FOLDERS = words('node promises chain offers required rooms')
 const FILE_PATTERNS = words('`mark-${ `outbox-${ `plots-${ `node-${ }.plot` }-until-`')
 
 it.each([

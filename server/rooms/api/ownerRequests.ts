@@ -1,5 +1,6 @@
 /** Carries out what a room's owner asks. None of it wakes the room. */
 import * as v from 'valibot'
+import { roomPath } from '#shared/rooms/roomAddress'
 import type { RoomInfo } from '#shared/rooms/roomsApi'
 import { ClassFile } from '../../classroom/classFile.ts'
 import { teacherSecretIn } from '../../classroom/teacherSecret.ts'
@@ -44,7 +45,8 @@ export async function executeForOwner(
     .stored()
     .catch(() => null)
   if (!isSameSecret(secret, caller.credential)) return NOT_OWNER
-  const maker = slot.record.madeBy
+  const { madeBy } = slot.record
+  const maker = madeBy.kind === 'operator' ? { copyOf: `/${roomPath(slot.name)}`, ...madeBy } : madeBy
   switch (call.kind) {
     case 'rename': {
       const title = checkTitle(call.title)

@@ -3,6 +3,7 @@ import { readdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { parseClassRecord } from '#classHost/runtime/classRecord'
 import { readOriginMark } from '../../data/restore/originMark.ts'
+import { ROOMS_FOLDER } from './roomFolders.ts'
 
 export interface Group {
   code: string | null
@@ -32,7 +33,7 @@ export async function looksRestored(folder: string): Promise<boolean> {
 }
 
 /** Returns the size of a room's files. The main room's folder also holds the other rooms, which are left out. */
-export async function folderBytes(folder: string, skipped = 'rooms'): Promise<number> {
+export async function folderBytes(folder: string, skipped = ROOMS_FOLDER): Promise<number> {
   // A database deletes files at any time.
   const entries = await readdir(folder, { withFileTypes: true }).catch(() => [])
   const sizes = entries.map(async entry => {

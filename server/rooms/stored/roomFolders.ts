@@ -10,6 +10,7 @@ import { ROOM_NAME } from '#shared/rooms/roomAddress'
 import { syncFolderIfPossible } from '#platform/server/atomicFile'
 import { removeWithRetry, renameWithRetry } from '#platform/server/lockedFiles'
 
+export const ROOMS_FOLDER = 'rooms'
 /** No room's name starts like this. Such a folder is being made or deleted. */
 const UNFINISHED_PREFIX = '.unfinished-'
 /** Without vowels, the random part of a name spells no word. */
@@ -31,7 +32,7 @@ export class RoomFolders {
   readonly #parent: string
 
   constructor(dataDirectory: string) {
-    this.#parent = join(dataDirectory, 'rooms')
+    this.#parent = join(dataDirectory, ROOMS_FOLDER)
   }
 
   pathOf(name: string): string {

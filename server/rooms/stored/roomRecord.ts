@@ -12,7 +12,9 @@ const ROOM_VERSION = 1
 
 /** On whose authority a room was made. A room that an owner starts has the same maker as their first one. */
 const Maker = v.variant('kind', [
-  v.object({ kind: v.picklist(['operator', 'visitor']) }),
+  // `copyOf` is the path of the operator's room from which its owner has started this one.
+  v.object({ kind: v.literal('operator'), copyOf: v.exactOptional(v.string()) }),
+  v.object({ kind: v.literal('visitor') }),
   v.object({ kind: v.literal('link'), id: v.string(), label: v.string() })
 ])
 export type Maker = v.InferOutput<typeof Maker>
