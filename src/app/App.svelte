@@ -29,13 +29,15 @@
   import JoinPanel from './room/joining/JoinPanel.svelte'
   import RejoinCard from './room/joining/RejoinCard.svelte'
   import { provideOtherParts } from './room/otherParts.ts'
+  import { pageServer } from './rooms/pageAddress.ts'
   import FailedPart from './ui/FailedPart.svelte'
   import LoadFailureNotice from './shell/LoadFailureNotice.svelte'
   import { prefetchLazyModules } from './offline/prefetch.ts'
   import { LAZY_COMPONENTS } from './shell/lazyComponents.ts'
   import { SCREEN_LOADERS } from './shell/screenTable.ts'
-  import { HELP_ICON, sectionOf } from './session/navigation/sections.ts'
+  import { HELP_ICON, ROOMS_ICON, sectionOf } from './session/navigation/sections.ts'
   import { LOAD_RETRY_EVENT, retryFailedLoads } from './session/serverReturn.ts'
+  import { thisRoom } from './session/thisRoom.svelte.ts'
   import { whenLoaded } from './session/lazyLoading.ts'
 
   /** The application shell: the header, banners, current screen, toast and open dialog. */
@@ -65,6 +67,13 @@
   const screen = $derived(route.screen as keyof typeof SCREEN_LOADERS)
   /** Whether the user is in Learn or Lab, where the room's events would only interrupt. */
   const isStudying = $derived(['learn', 'lab'].includes(sectionOf(route)?.name ?? ''))
+  /** Whether this is the server's front page. A student of its own class has already arrived. */
+  const offersOtherRooms = $derived(
+    route.screen === 'now' &&
+      thisRoom.info?.name === null &&
+      thisRoom.leadsToOthers &&
+      !(session.live && expectsClass())
+  )
   const wasmProblem = webAssemblyProblem()
   let main: HTMLElement
   let hasNavigated = false
@@ -158,11 +167,30 @@
   }}
 />
 
+{#snippet icon(path: string)}
+  <svg viewBox="0 0 24 24" width="20" height="20" aria-hidden="true">
+    <path d={path} fill="none" stroke="currentColor" stroke-width="1.8" stroke-linecap="round" />
+  </svg>
+{/snippet}
+{#snippet otherRooms(isFolded: boolean)}
+  {#await whenLoaded(import('./rooms/OtherRooms.svelte')) then { default: OtherRooms }}<OtherRooms {isFolded} />{/await}
+{/snippet}
+
 <a class="skip" href="#main" onclick={event => (event.preventDefault(), main.focus())}>{commonText.skip}</a>
 <header class="head">
   <div class="bar">
-    <Brand />
+    <Brand title={thisRoom.info?.title} />
     <Nav />
+    {#if thisRoom.leadsToOthers}
+      <a
+        class="button plain icon"
+        href="{pageServer().href}#/rooms"
+        aria-label={commonText.nav.rooms}
+        title={commonText.nav.rooms}
+      >
+        {@render icon(ROOMS_ICON)}
+      </a>
+    {/if}
     <button
       class="button plain icon"
       type="button"
@@ -171,9 +199,7 @@
       aria-label={commonText.nav.help}
       title={commonText.nav.help}
     >
-      <svg viewBox="0 0 24 24" width="20" height="20" aria-hidden="true">
-        <path d={HELP_ICON} fill="none" stroke="currentColor" stroke-width="1.8" stroke-linecap="round" />
-      </svg>
+      {@render icon(HELP_ICON)}
     </button>
     <ThemeButton />
   </div>
@@ -208,6 +234,7 @@
   {#if route.screen === 'now' && session.live && session.tab.role.isLightForSize && !notice}
     {#await whenLoaded(import('./room/node/LargeRoomNotice.svelte')) then { default: LargeRoom }}<LargeRoom />{/await}
   {/if}
+  {#if offersOtherRooms && !expectsClass()}{@render otherRooms(false)}{/if}
   <ScreenBoundary place={route}>
     {#if wasmProblem !== null && route.screen !== 'learn' && route.screen !== 'check'}
       {#await whenLoaded(import('./shell/NoWebAssemblyScreen.svelte')) then { default: NoWebAssembly }}
@@ -244,6 +271,7 @@
       {/await}
     {/if}
   </ScreenBoundary>
+  {#if offersOtherRooms && expectsClass()}{@render otherRooms(true)}{/if}
   {#if session.live && session.view.status?.role === 'light' && !session.tab.isWatcher}
     {#await whenLoaded(import('./room/node/LightNodeCard.svelte')) then { default: LightNote }}<LightNote />{/await}
   {/if}
@@ -263,6 +291,7 @@
 <style>
   .skip {
     position: absolute;
+    top: 0;
     z-index: 10;
     padding: var(--gap-3);
     background: var(--card);
@@ -282,6 +311,9 @@
     max-width: var(--page);
     margin-inline: auto;
     padding: var(--gap-2) var(--gap-4) 0;
+  }
+  .bar > :global(.icon) {
+    flex: none;
   }
   .title {
     display: flex;

@@ -9,7 +9,7 @@ import './shell/blockFrame.css'
 import './shell/forcedColours.css'
 import './shell/print.css'
 import './ui/safeArea.css'
-import { mount } from 'svelte'
+import { mount, unmount } from 'svelte'
 import { workerBackend } from '#shared/workers/client'
 import App from './App.svelte'
 import { isSavingData, registerOfflineWorker } from './offline/registration.ts'
@@ -31,6 +31,7 @@ import { suspendsHiddenPages } from './session/node/hiddenPages.ts'
 import { Session } from './session/session.svelte.ts'
 import { browserStorage, originStorage } from './session/browserStorage.ts'
 import { Settings } from './session/settings.svelte.ts'
+import { noteResponse } from './session/thisRoom.svelte.ts'
 import { rulesFromQuery, seedFromQuery } from './session/simulation/simState.svelte.ts'
 import { ignoreRepeatedPresses } from './ui/repeatedPresses.ts'
 
@@ -63,7 +64,7 @@ addEventListener('hashchange', takeInvitation)
 const mayBeNewAgent = takeNewAgentMark()
 const storage = browserStorage()
 const settings = new Settings(storage, location.search, browserStorage('sessionStorage'), originStorage())
-const askServer = createBootstrap(declaredServer(), location.protocol === 'https:')
+const askServer = createBootstrap(declaredServer(), location.protocol === 'https:', noteResponse)
 const session = new Session({
   backend: workerBackend,
   bootstrap: async keepWaiting => (settings.isInTestnet ? NO_SERVER : askServer(keepWaiting)),
@@ -112,6 +113,12 @@ const FIRST_PAINT_TIMEOUT_MS = 3000
 /** The longest time for which the page stays empty while it asks for the class. */
 const CLASS_TIMEOUT_MS = 3000
 
+/** Follows the room for as long as this component is the page. */
+function watchRoom(page: Record<string, unknown>): void {
+  if (declaredServer().kind !== 'own') return
+  void import('./rooms/followRoom.svelte.ts').then(({ followRoom }) => followRoom(session, () => void unmount(page)))
+}
+
 let hasStarted = false
 function start(simulate: () => Promise<void>): void {
   if (hasStarted) return
@@ -141,7 +148,7 @@ async function openOnJoinForm(): Promise<void> {
     () => null
   )
   await Promise.race([arrival, new Promise(resolve => setTimeout(resolve, CLASS_TIMEOUT_MS))])
-  mount(App, { target, props: { session } })
+  watchRoom(mount(App, { target, props: { session } }))
   startAfterPaint(async () => {
     const simulateWhenShown = await arrival
     // If its code did not load, the front page is shown.
@@ -154,12 +161,12 @@ else if (isStudentsPage && !resumesNode) void openOnJoinForm()
 else {
   if (pageKind === 'class')
     void import('./class/ClassPage.svelte').then(({ default: ClassPage }) =>
-      mount(ClassPage, { target, props: { hash: repairHash(location.hash).path } })
+      watchRoom(mount(ClassPage, { target, props: { hash: repairHash(location.hash).path } }))
     )
   else if (pageKind === 'rooms')
     void import('./shell/RoomsPage.svelte').then(({ default: RoomsPage }) =>
       mount(RoomsPage, { target, props: { session } })
     )
-  else mount(App, { target, props: { session } })
+  else watchRoom(mount(App, { target, props: { session } }))
   startAfterPaint()
 }

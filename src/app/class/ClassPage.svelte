@@ -1,8 +1,15 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
   import { namesOn, withTypedNames } from '#shared/classroom/typedNames'
+  import { isolate } from '#core/text/direction'
+  import { roomInPath } from '#shared/rooms/roomInPath'
   import { classText } from '../i18n/class/classroom.ts'
   import { answerText } from '../i18n/class/answers.ts'
+  import { keptLinkText } from '../i18n/rooms/keptLink.ts'
+  import KeptLink from '../rooms/KeptLink.svelte'
+  import { pageFolder } from '../session/browserStorage.ts'
+  import { knownRoom, updateRoom } from '../session/knownRooms.ts'
+  import { thisRoom } from '../session/thisRoom.svelte.ts'
   import ScreenBoundary from '../ui/ScreenBoundary.svelte'
   import FailedPart from '../ui/FailedPart.svelte'
   import { keepScreenOn } from '../ui/wakeLock.ts'
@@ -42,6 +49,21 @@
 
   $effect(() => (view === 'past' ? undefined : keepScreenOn()))
 
+  const hasOwner = roomInPath(pageFolder()).name !== null
+  const isLinkRefused = $derived(client?.error === 'teacher')
+  let hasDroppedLink = $state(false)
+  $effect(() => {
+    if (!isLinkRefused || knownRoom(pageFolder())?.secret !== credential) return
+    updateRoom(pageFolder(), { secret: undefined, wasLinkReplaced: true })
+    hasDroppedLink = true
+  })
+  const refusedLinkText = $derived(
+    hasDroppedLink ? keptLinkText.dropped : hasOwner ? keptLinkText.refused : classText.notTeacher
+  )
+  const pageTitle = $derived(
+    [classText.title, isolate(thisRoom.info?.title ?? ''), commonText.title].filter(Boolean).join(' · ')
+  )
+
   const now = $derived(clock + (client?.aheadMs ?? 0))
   const rewoundTo = $derived(client?.board?.rewoundTo ?? null)
   $effect(() => {
@@ -73,12 +95,13 @@
 
 <svelte:window onhashchange={() => location.reload()} />
 <svelte:head>
-  <title>{classText.title} · {commonText.title}</title>
+  <title>{pageTitle}</title>
 </svelte:head>
 <ScreenBoundary place={client?.board}>
-  {#if view === 'teacher' && client?.board}
+  {#if view === 'teacher' && client?.board && !isLinkRefused}
+    {#if hasOwner}<KeptLink secret={credential} />{/if}
     <TeacherScreen {client} {now} />
-  {:else if client && shownBoard && match}
+  {:else if client && shownBoard && match && !isLinkRefused}
     {#await import('./match/ProjectedMatch.svelte') then { default: ProjectedMatch }}
       <ProjectedMatch
         board={shownBoard}
@@ -91,7 +114,7 @@
     {:catch}
       <FailedPart />
     {/await}
-  {:else if shownBoard}
+  {:else if shownBoard && !isLinkRefused}
     <ProjectorView
       board={shownBoard}
       app={rewoundTo === null ? client?.board?.app : undefined}
@@ -113,8 +136,10 @@
       <p role="status">
         {#if view === 'past'}
           {classText.noPast}
-        {:else if client?.error === 'teacher'}
-          {classText.notTeacher}
+        {:else if isLinkRefused}
+          {refusedLinkText}
+        {:else if thisRoom.refusal}
+          {classText.waitsForRoom}
         {:else if client?.error === 'refused'}
           {client.refusal}
         {:else if client?.error === 'lost'}

@@ -13,6 +13,7 @@ import { parse } from '#shared/parse'
 import { isTemporaryStatus } from '#shared/serverUrl'
 import { declaredServer } from '../session/declaredServer.ts'
 import { newRequestId } from '../session/repeatRequest.ts'
+import { noteResponse } from '../session/thisRoom.svelte.ts'
 
 /** The reply used when the host has no class API. */
 const NOT_FOUND: ClassReply = { status: 404, body: null }
@@ -87,6 +88,10 @@ function routeOf(query: ClassQuery): { path: string; credential?: string } {
   }
 }
 
+/** Whether the page sends this by itself. The refusal of anything else is shown where the user has asked for it. */
+const isRoutine = (call: ClassCall): boolean =>
+  call.kind === 'teacher' ? call.do === undefined : ['arrival', 'board', 'projector'].includes(call.kind)
+
 async function requestOverHttp(call: ClassCall, timeoutMs: number, isServed: boolean): Promise<ClassReply> {
   const { origin, pathname } = new URL('.', document.baseURI)
   const { credential, path } = isClassMessage(call) ? { path: 'api/class', credential: '' } : routeOf(call)
@@ -95,6 +100,7 @@ async function requestOverHttp(call: ClassCall, timeoutMs: number, isServed: boo
     ? { method: 'POST', body: JSON.stringify(call), headers: { ...headers, ...SAME_ORIGIN_PROOF } }
     : { headers }
   const response = await fetch(new URL(path, document.baseURI), { ...init, signal: AbortSignal.timeout(timeoutMs) })
+  if (isServed && isRoutine(call)) await noteResponse(response)
   // A static host responds to an unknown path with a 404 or with a fallback page, and neither is
   // JSON.
   const isJson = response.headers.get('content-type')?.startsWith('application/json') === true

@@ -39,6 +39,7 @@ export const en = {
       agent: 'Agent',
       node: 'Node'
     },
+    rooms: 'Your rooms',
     help: 'Help'
   },
   close: 'Close',
@@ -97,6 +98,7 @@ export const en = {
     toAgent: 'Write an agent',
     join: 'Take part',
     watch: 'Just watch',
+    playIn: (title: string) => `Join “${isolate(title)}”`,
     play: 'Play',
     joinNote: 'Join a room, a small blockchain network.',
     joinDetail: 'Your tab becomes one of its computers, called nodes.',

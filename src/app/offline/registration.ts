@@ -1,7 +1,9 @@
 /** Installs the service worker that keeps the lab and the lessons available offline. */
 import { isClassRunningAt } from '#shared/classroom/runningClass'
 import { trustedWorkerUrl } from '#shared/workers/trustedWorker'
+import { pageServer } from '../rooms/pageAddress.ts'
 import { wasServedToClass } from '../session/declaredServer.ts'
+import { thisRoom } from '../session/thisRoom.svelte.ts'
 
 /** The worker downloads the whole build, so it starts once the first screen has had the network. */
 const REGISTRATION_DELAY_MS = 3000
@@ -13,7 +15,8 @@ export const isSavingData = (): boolean =>
 
 async function register(): Promise<void> {
   try {
-    const url = trustedWorkerUrl(new URL('offline.worker.js', location.href))
+    // All rooms of a server share the worker of its front page, and so one stored copy.
+    const url = trustedWorkerUrl(new URL('offline.worker.js', pageServer()))
     const registration = await navigator.serviceWorker.register(url, { updateViaCache: 'none' })
     if (registration.active === null) return
     registration.active.postMessage('store')
@@ -25,9 +28,18 @@ async function register(): Promise<void> {
   }
 }
 
+const spreadPause = () =>
+  new Promise(resolve => setTimeout(resolve, CLASS_POLL_MS.from + Math.random() * CLASS_POLL_MS.spread))
+
+/** A whole class passes through the front page on the way to its room, so only a visitor who stays starts the download. */
+async function registerOutsideClass(): Promise<void> {
+  if (thisRoom.info?.name === null && thisRoom.info.hasOtherRooms) await spreadPause()
+  await register()
+}
+
 /** The worker stores nothing during a class, so a tab that stays open starts it afterwards. */
 async function registerAfterClass(): Promise<void> {
-  do await new Promise(resolve => setTimeout(resolve, CLASS_POLL_MS.from + Math.random() * CLASS_POLL_MS.spread))
+  do await spreadPause()
   while (await isClassRunningAt(document.baseURI).catch(() => true))
   await register()
 }
@@ -35,5 +47,5 @@ async function registerAfterClass(): Promise<void> {
 export function registerOfflineWorker(): void {
   if (!import.meta.env.PROD || isSavingData() || !isSecureContext) return
   if (wasServedToClass()) void registerAfterClass()
-  else setTimeout(() => void register(), REGISTRATION_DELAY_MS)
+  else setTimeout(() => void registerOutsideClass(), REGISTRATION_DELAY_MS)
 }

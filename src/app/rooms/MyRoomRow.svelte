@@ -2,8 +2,8 @@
   import { ownerUrl } from '#shared/rooms/roomAddress'
   import { roomInPath } from '#shared/rooms/roomInPath'
   import { myRoomsText as text } from '../i18n/rooms/myRooms.ts'
-  import { pageFolder } from '../session/browserStorage.ts'
   import type { KnownRoom } from '../session/knownRooms.ts'
+  import Confirmation from '../ui/Confirmation.svelte'
   import CopyButton from '../ui/CopyButton.svelte'
 
   interface Props {
@@ -21,18 +21,13 @@
     if (room.isGone) return [text.gone]
     const role = secret === undefined ? room.hasJoined && text.joined : text.owner
     if (isCompact) return [role]
-    return [role, room.path === pageFolder() && text.here, room.expiresAt && text.expires(room.expiresAt)]
+    return [role, room.expiresAt && text.expires(room.expiresAt)]
   })
   let isConfirming = $state(false)
-  let forgetButton = $state<HTMLElement>()
 
   function forget(): void {
     if (secret === undefined) onforget(title)
     else isConfirming = true
-  }
-  function keep(): void {
-    isConfirming = false
-    forgetButton?.focus()
   }
 </script>
 
@@ -53,26 +48,22 @@
       {#if secret !== undefined}
         <a class="button" href={studentsHref} aria-label={text.visitRoom(title)}>{text.visit}</a>
       {/if}
-      <button
-        class="button"
-        type="button"
-        aria-label={text.forgetRoom(title)}
-        onclick={forget}
-        bind:this={forgetButton}
-      >
+      <button class="button" type="button" aria-label={text.forgetRoom(title)} onclick={forget}>
         {text.forget}
       </button>
     </div>
   {/if}
   {#if isConfirming && secret !== undefined}
-    <div class="caution stack" role="alert" tabindex="-1" {@attach box => box.focus()}>
+    <Confirmation
+      name={text.forgetRoom(title)}
+      labels={text.confirm}
+      isDestructive
+      onyes={() => onforget(title)}
+      onno={() => (isConfirming = false)}
+    >
       <p>{text.onlyCopy}</p>
-      <div class="actions">
-        <CopyButton text={ownerUrl(location.origin + room.path, secret)} what={text.link} label={text.copyLink} />
-        <button class="button danger" type="button" onclick={() => onforget(title)}>{text.forgetAnyway}</button>
-        <button class="button" type="button" onclick={keep}>{text.keep}</button>
-      </div>
-    </div>
+      <p><CopyButton text={ownerUrl(location.origin + room.path, secret)} what={text.link} label={text.copyLink} /></p>
+    </Confirmation>
   {/if}
 </li>
 
@@ -101,10 +92,5 @@
   }
   .isCompact .facts {
     flex: none;
-  }
-  .caution {
-    flex: 1 1 100%;
-    padding-block: var(--gap-3);
-    outline: none;
   }
 </style>

@@ -3,6 +3,7 @@
   import { myRoomsText as text } from '../i18n/rooms/myRooms.ts'
   import { pageFolder } from '../session/browserStorage.ts'
   import { forgetRoom } from '../session/knownRooms.ts'
+  import { dropSecret } from './heldSecrets.ts'
   import MyRoomRow from './MyRoomRow.svelte'
   import { listedRooms, refreshRoom } from './roomList.ts'
 
@@ -25,6 +26,7 @@
 
   function forget(path: string, title: string): void {
     forgetRoom(path)
+    dropSecret('owner', new URL(path, location.origin))
     news = text.forgotten(title)
     heading?.focus()
   }

@@ -46,6 +46,8 @@ export interface ServerProblem {
   status: number | null
 }
 
+type ResponseListener = (response: Response) => Promise<void>
+
 /** Called after each failed request. It returns whether to try again. */
 export type KeepWaiting = (problem: ServerProblem) => boolean
 
@@ -54,17 +56,19 @@ export type KeepWaiting = (problem: ServerProblem) => boolean
  * server is away, it returns the server's last answer if there is one, so that a node that restarts
  * stays in its room. Otherwise it retries until `keepWaiting` declines, and then returns NO_SERVER.
  * @param isHttpsPage whether the browser may block plain http as mixed content
+ * @param onResponse sees each response before it is read
  */
 export function createBootstrap(
   { kind, folder }: DeclaredServer,
-  isHttpsPage: boolean
+  isHttpsPage: boolean,
+  onResponse?: ResponseListener
 ): (keepWaiting?: KeepWaiting) => Promise<Bootstrap> {
   const address = folder.host + folder.pathname.slice(0, -1)
   const isMixed = isHttpsPage && folder.protocol === 'http:' && !LOOPBACK.test(folder.hostname)
   let lastAnswer: Bootstrap | null = null
   return async keepWaiting => {
     for (;;) {
-      const outcome = await requestBootstrap(folder)
+      const outcome = await requestBootstrap(folder, onResponse)
       if ('networkId' in outcome) return (lastAnswer = outcome)
       if (lastAnswer !== null) return lastAnswer
       const { status, isTemporary } = outcome
@@ -89,13 +93,17 @@ export async function fetchRoomHeight({ folder }: DeclaredServer): Promise<numbe
   }
 }
 
-async function requestBootstrap(folder: URL): Promise<Bootstrap | { status: number | null; isTemporary: boolean }> {
+async function requestBootstrap(
+  folder: URL,
+  onResponse?: ResponseListener
+): Promise<Bootstrap | { status: number | null; isTemporary: boolean }> {
   let status: number | null = null
   try {
     const response = await fetch(new URL('api/bootstrap', folder), {
       signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
       headers: { accept: 'application/json' }
     })
+    await onResponse?.(response)
     const text = response.ok ? await response.text() : ''
     // A reply that breaks off counts as none, because it does not show which program has sent it.
     status = response.status

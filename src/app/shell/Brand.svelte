@@ -1,5 +1,8 @@
 <script lang="ts">
   import { commonText } from '../i18n/index.ts'
+
+  /** A room's title takes the place of the product's name. */
+  let { title = null }: { title?: string | null | undefined } = $props()
 </script>
 
 <a class="brand" href="#/" translate="no">
@@ -8,7 +11,7 @@
     <path d="M16 17V9M16 17l5 3" />
     <rect x="11.5" y="0.8" width="9" height="7.4" rx="2" />
   </svg>
-  {commonText.title}
+  <span class="truncate" dir="auto" {title}>{title ?? commonText.title}</span>
 </a>
 
 <style>
@@ -16,6 +19,7 @@
     display: flex;
     align-items: center;
     gap: var(--gap-2);
+    min-width: 0;
     min-height: var(--target);
     margin-inline-end: auto;
     color: var(--text);
@@ -25,6 +29,7 @@
     text-decoration: none;
   }
   .brand svg {
+    flex: none;
     width: 30px;
     height: 30px;
     fill: none;

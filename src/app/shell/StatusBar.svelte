@@ -4,6 +4,7 @@
   import { showsSimulation } from '../session/navigation/sections.ts'
   import { scheduledChangeText } from '../ui/familyText.ts'
   import { openClass } from '../session/openClass.svelte.ts'
+  import { thisRoom } from '../session/thisRoom.svelte.ts'
   import { isFinalising } from '../room/live/roomProgress.ts'
   import { describeTurn } from '../room/joining/committeeTurn.ts'
   import { INACTIVE_REASONS, isReturning, isVoting } from '../room/why/isVoting.ts'
@@ -19,6 +20,8 @@
   const { tab, settings } = session
   const status = $derived(session.live ? session.view.status : null)
   const peers = $derived(new Set(session.node.peers.flatMap(({ peerId, cut }) => (cut ? [] : [peerId]))).size)
+  /** The chain's own name for its room is the same in all of a server's rooms. */
+  const title = $derived(status?.networkId === tab.server?.networkId ? thisRoom.info?.title : null)
   const place = $derived(settings.isInTestnet ? 'testnet' : 'room')
 </script>
 
@@ -56,7 +59,7 @@
         {#if place === 'testnet'}
           <a href="#/testnet">{text.testnet(settings.isInChaosRoom)}</a>
         {:else}
-          <a href="#/chain?open=room">{text.room(name)}</a>
+          <a href="#/chain?open=room">{text.room(title ?? name)}</a>
         {/if}
       </li>
       <li class="wide">{text.peers(peers)}</li>

@@ -5,13 +5,16 @@
 import type { Status } from '#shared/views/status'
 import { commonText } from '../i18n/index.ts'
 import type { Avatar } from '../session/avatars/avatars.ts'
+import { thisRoom } from '../session/thisRoom.svelte.ts'
 import { isolate } from '#core/text/direction'
 
 /** @param status the running node's status, or null if this tab is not a node */
 export function updateTitleAndFavicon(document: Document, status: Status | null, avatar: Avatar): void {
   // The title omits the height, because hidden tabs get no updates and every title change repaints
   // the browser window.
-  const title = status ? `${isolate(status.name)} · ${commonText.title}` : `${commonText.title}: ${commonText.tagline}`
+  const names = [status?.name, thisRoom.info?.title].flatMap(name => (name ? [isolate(name)] : []))
+  const title =
+    names.length > 0 ? [...names, commonText.title].join(' · ') : `${commonText.title}: ${commonText.tagline}`
   // Assigning even an unchanged title makes the browser notify its window.
   if (document.title !== title) document.title = title
   const icon = document.querySelector<HTMLLinkElement>('link[rel="icon"]')

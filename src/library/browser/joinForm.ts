@@ -1,4 +1,6 @@
 /** The form in which a visitor of an application's own page chooses a name. It has no styles, so the page's apply. */
+import { keyInRoom } from '#shared/rooms/roomInPath'
+import { serverFolder } from '#shared/serverUrl'
 import { messageOf } from '#shared/text/errorMessage'
 import { badOption, errorOf } from '../failures.ts'
 import type { RunningLightNode } from '../runningLightNode.ts'
@@ -27,7 +29,7 @@ export async function showJoinForm(
 ): Promise<RunningLightNode> {
   const container = document.querySelector(within)
   if (container === null) throw errorOf(badOption('within', 'the selector of an element on the page', within))
-  const nameKey = `${data}-name`
+  const nameKey = keyInRoom(folderOf(options.join), `${data}-name`)
   const knownName = withStorage('localStorage', storage => storage.getItem(nameKey))
 
   const field = element('input', { value: knownName ?? '', dir: 'auto', placeholder: 'Leave empty for a made-up one' })
@@ -56,6 +58,16 @@ export async function showJoinForm(
       progress.value = messageOf(error)
       await submission()
     }
+  }
+}
+
+/** A remembered name joins without a question, so each of a server's rooms remembers its own. */
+function folderOf(join: JoinFormOptions['join']): string {
+  try {
+    return serverFolder(new URL(String([join].flat()[0]), location.href)).pathname
+  } catch {
+    // The start reports an address that cannot be read.
+    return '/'
   }
 }
 

@@ -67,6 +67,31 @@ beforeEach(() => {
 })
 afterEach(() => void vi.useRealTimers())
 
+describe('a server’s rooms', () => {
+  it('get their assets from the one stored copy, without a download', async () => {
+    const copy = await installed('one')
+    failAll(() => script('downloaded'))
+    expect(await textOf(copy.respond(get('r/a/assets/one.js')))).toBe('one')
+    expect([...stores.values()].map(files => files.size)).toEqual([3])
+  })
+
+  it('get the stored page only while the server is away, and never for a deleted room', async () => {
+    const copy = await installed('one')
+    failAll(() => html('no such room', 404))
+    expect(await textOf(copy.respond(visit('r/a/')))).toBe('no such room')
+    failAll(offline)
+    expect(await textOf(copy.respond(visit('r/a/')))).toContain('one.js')
+  })
+
+  it('keep their API and their redirects, and a frame stays in its room', async () => {
+    const copy = await installed('one')
+    const requests = [get('r/a/api/room'), get('r/a/'), visit('r/a/api/status'), visit('r/a'), visit('r/')]
+    expect(requests.map(request => copy.respond(request))).toEqual(requests.map(() => null))
+    const framed = await copy.respond(visit('r/a/', { destination: 'iframe' }))
+    expect(framed?.headers.get('location')).toBe(`${SCOPE}r/a/embed.html`)
+  })
+})
+
 describe('serving', () => {
   it('prefers the server’s new build, and lets the page see that an old file is gone', async () => {
     const copy = await installed('old')

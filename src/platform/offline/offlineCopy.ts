@@ -1,8 +1,10 @@
 /**
  * The service worker's policy. It stores one build's files and serves them only when the network
  * fails, so a visitor who is online always gets what the server has now. Nothing is stored while
- * browsing: only the build's own list of files is ever written to the cache.
+ * browsing: only the build's own list of files is ever written to the cache. A server's rooms
+ * serve the same files below their own paths, and share this one copy.
  */
+import { ROOMS_SEGMENT } from '#shared/rooms/roomAddress'
 
 /** What the build tells the worker about itself (scripts/build/offlineWorker.ts). */
 export interface Build {
@@ -43,6 +45,8 @@ const DOCUMENT_ALIASES = new Map([
   ['', MAIN_PAGE],
   ['embed', EMBED_PAGE]
 ])
+/** Matches the room's part of a path in the scope, which is empty for the main room. */
+const ROOM_FOLDER = new RegExp(`^(?:${ROOMS_SEGMENT}/[^/]+/)?`)
 const FRAME_DESTINATIONS = ['iframe', 'frame']
 
 const hasType = (response: Response, type: string): boolean =>
@@ -109,13 +113,18 @@ export class OfflineCopy {
     const { scope } = this.#environment
     const { origin, pathname, search } = new URL(request.url)
     if (request.method !== 'GET' || !(origin + pathname).startsWith(scope)) return null
-    const path = (origin + pathname).slice(scope.length)
-    if (request.mode !== 'navigate') return this.#build.assets.includes(path) ? this.#asset(request, path) : null
+    const inScope = (origin + pathname).slice(scope.length)
+    const room = ROOM_FOLDER.exec(inScope)![0]
+    const path = inScope.slice(room.length)
+    if (request.mode !== 'navigate') {
+      if (!this.#build.assets.includes(path)) return null
+      return room === '' ? this.#asset(request, path) : this.#assetOfRoom(request, path)
+    }
     const name = DOCUMENT_ALIASES.get(path) ?? path
     if (!Object.hasOwn(this.#build.documents, name)) return null
     // The server redirects frames too, but cannot recognise one whose request a worker forwards.
     if (name === MAIN_PAGE && FRAME_DESTINATIONS.includes(request.destination))
-      return Promise.resolve(Response.redirect(scope + EMBED_PAGE + search))
+      return Promise.resolve(Response.redirect(scope + room + EMBED_PAGE + search))
     return this.#networkFirst(request, name, ({ status }) => status < 500)
   }
 
@@ -166,6 +175,13 @@ export class OfflineCopy {
     const stored = Date.now() < this.#outageEndsAt ? await this.#stored(name) : undefined
     // A 404 reaches the page, which then tells the user that there is a newer version.
     return stored ?? this.#networkFirst(request, name, response => isAsset(response) || isMissing(response))
+  }
+
+  /** An asset's name is the hash of its contents, so a room need not download what is stored. */
+  async #assetOfRoom(request: Request, name: string): Promise<Response> {
+    const stored = await this.#stored(name)
+    // A stored response has the main room's URL, against which a module would resolve its imports.
+    return stored ? new Response(stored.body, { headers: stored.headers }) : this.#environment.fetch(request)
   }
 
   async #networkFirst(request: Request, name: string, isUsable: (response: Response) => boolean): Promise<Response> {

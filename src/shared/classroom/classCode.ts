@@ -15,6 +15,13 @@ export const normaliseCode = (typed: string): string =>
     .replace(/[^\p{L}\p{N}]/gu, '')
     .toUpperCase()
 
+/** Catches what cannot be a code, so that it does not count as a guess. */
+export function problemOfTypedCode(code: string): 'missing' | 'incomplete' | 'wrong' | null {
+  if (code === '') return 'missing'
+  if (code.length !== CODE_LENGTH) return 'incomplete'
+  return Array.from(code).every(letter => CODE_ALPHABET.includes(letter)) ? null : 'wrong'
+}
+
 /** Splits a code in two halves, which are easier to read from the back of a hall. */
 export const formatCode = (code: string): string => `${code.slice(0, CODE_LENGTH / 2)}-${code.slice(CODE_LENGTH / 2)}`
 

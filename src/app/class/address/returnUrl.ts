@@ -26,5 +26,5 @@ export const returning = (part: 'returning-as' | 'proof'): string | null =>
 
 /** Takes both out of the address, so that a reload resumes the node as usual. */
 export function forgetReturn(): void {
-  if (returning('proof') !== null) history.replaceState(history.state, '', '#/')
+  if (returning('returning-as') !== null) history.replaceState(history.state, '', '#/')
 }

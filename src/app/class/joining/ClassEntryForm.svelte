@@ -5,6 +5,7 @@
   import { openClass } from '#app/session/openClass.svelte.js'
   import { VERBATIM } from '#app/ui/verbatim'
   import { admission } from './admission.svelte.ts'
+  import { leaveForRoomOf } from './otherRoom.ts'
   import NameForm from './NameForm.svelte'
 
   /** Asks for what the page lacks in order to enter the class: a name, and the code unless it has one. */
@@ -25,6 +26,7 @@
   let codeField = $state<HTMLInputElement>()
 
   async function submit(name: string): Promise<string> {
+    if (!hasProof && admission.needsTypedCode && (await leaveForRoomOf(code, name))) return ''
     if (hasProof || (await admission.check(code))) await onenter(name)
     else codeField?.focus()
     return ''

@@ -12,6 +12,7 @@
   import { studentText } from '#app/i18n/class/student'
   import { headcountOf } from '#shared/classroom/hall'
   import { allowAwakeVideoOnTap } from '#app/ui/awakeVideo'
+  import RoomExpiry from '../../rooms/RoomExpiry.svelte'
   import { useOtherParts } from '../../room/otherParts.ts'
   import { expectsClass } from '../../session/openClass.svelte.ts'
   import { onTabClassEvent } from '../classTransport.ts'
@@ -106,6 +107,7 @@
         <span>{studentText.watchChoice} <span class="small muted below">{studentText.watchChoiceMore}</span></span>
       </label>
     </ClassEntryForm>
+    <RoomExpiry />
     <a class="small" href="#/check">{commonText.checkConnection}</a>
     {#if admission.needsTypedCode}
       <button class="link small" type="button" onclick={visit}>{studentText.outside.visit}</button>
@@ -129,6 +131,8 @@
     {#if admission.student}<EarlierResultsButton />{/if}
     <button class="link" type="button" onclick={() => session.tab.join()}>{studentText.waiting.enterRoom}</button>
   </div>
+{:else}
+  <RoomExpiry />
 {/if}
 
 <style>

@@ -5,6 +5,7 @@
   import { studentText } from '#app/i18n/class/student'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import { avatarAt } from '#app/session/avatars/avatars'
+  import { thisRoom } from '#app/session/thisRoom.svelte.js'
   import JoinPanel from '../../room/joining/JoinPanel.svelte'
 
   /** The first screen of a student: the join form and the faces of those who are in. `board` is null before the lesson. */
@@ -14,6 +15,9 @@
 <div class="join-class">
   <div class="stack wide">
     <h1 tabindex="-1">{studentText.joinHeading}</h1>
+    {#if thisRoom.info?.title}
+      <p class="room" translate="no"><bdi>{thisRoom.info.title}</bdi></p>
+    {/if}
     <p class="muted">{board?.committee ? hallText.joinLead : studentText.joinLead}</p>
     <JoinPanel />
   </div>
@@ -49,6 +53,12 @@
   /* The status bar would describe the simulation, which this screen does not show. */
   :global(body:has(.join-class) .head .status) {
     display: none;
+  }
+  .room {
+    font-size: var(--step-1);
+    font-weight: 650;
+    line-height: 1.25;
+    overflow-wrap: anywhere;
   }
   ul {
     display: grid;

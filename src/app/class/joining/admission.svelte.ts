@@ -1,5 +1,5 @@
 /** What this page can show the class in order to get in, which is a code or a cookie, and what the class has said to it. */
-import { CODE_ALPHABET, CODE_LENGTH, normaliseCode } from '#shared/classroom/classCode'
+import { normaliseCode, problemOfTypedCode } from '#shared/classroom/classCode'
 import type { ClassArrival } from '#shared/classroom/group'
 import { browserStorage, loadJson, saveJson } from '#app/session/browserStorage'
 import { offeredCode, setOfferedCode } from '#app/session/offeredCode.svelte.js'
@@ -74,7 +74,7 @@ export class Admission {
   async check(typed: string): Promise<boolean> {
     const isTyped = this.needsTypedCode
     const code = isTyped ? normaliseCode(typed) : this.code
-    this.problem = isTyped ? problemOfTyped(code) : null
+    this.problem = isTyped ? problemOfTypedCode(code) : null
     if (this.problem !== null) return false
     if (this.#isOpenToAll || code === this.#accepted) return true
     const arrival = (await findClass(code))?.arrival
@@ -117,13 +117,6 @@ export class Admission {
     this.problem = null
     saveJson(browserStorage(), STORAGE_KEY, code)
   }
-}
-
-/** Catches what cannot be a code, so that it does not count as a guess. */
-function problemOfTyped(code: string): CodeProblem | null {
-  if (code === '') return 'missing'
-  if (code.length !== CODE_LENGTH) return 'incomplete'
-  return Array.from(code).every(letter => CODE_ALPHABET.includes(letter)) ? null : 'wrong'
 }
 
 export const admission = new Admission()

@@ -8,6 +8,7 @@
   import { addressWarning } from '../address/addressWarning.ts'
   import { urlOfAddress } from '../address/classAddress.ts'
   import LocalLink from '../address/LocalLink.svelte'
+  import { addressToType, checkShortAddress } from './shortAddress.svelte.ts'
 
   /**
    * Shows how to join the class: the address and the code to type, and a QR code that holds both. A
@@ -24,6 +25,11 @@
 
   /** A longer address, such as an IPv6 address or one with a path, is set in smaller type. */
   const MAX_LARGE_ADDRESS_LENGTH = 26
+
+  const code = $derived(invitation?.code)
+  $effect(() => {
+    if (code !== undefined) void checkShortAddress(code)
+  })
 </script>
 
 <section class={size} aria-label={classText.howToJoin}>
@@ -39,9 +45,10 @@
     </p>
   {:else if advertised}
     {const pageUrl = $derived(urlOfAddress(advertised.address))}
+    {const typed = $derived(addressToType(advertised.address, code))}
     <div>
-      <p class={['address', { long: advertised.address.length > MAX_LARGE_ADDRESS_LENGTH }]} dir="ltr" translate="no">
-        {advertised.address}
+      <p class={['address', { long: typed.length > MAX_LARGE_ADDRESS_LENGTH }]} dir="ltr" translate="no">
+        {typed}
       </p>
       {#if invitation}
         <p class={['code-label', { rationed: invitation.isRationed }]}>

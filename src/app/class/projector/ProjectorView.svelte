@@ -6,6 +6,7 @@
   import { classAppText } from '#app/i18n/class/classApps'
   import { classText } from '#app/i18n/class/classroom'
   import { pauseText } from '#app/i18n/class/pausedRoom'
+  import { thisRoom } from '#app/session/thisRoom.svelte.js'
   import FailedPart from '#app/ui/FailedPart.svelte'
   import { fitToScreen } from './fitToScreen.ts'
   import HallCrowd from './HallCrowd.svelte'
@@ -116,6 +117,9 @@
 >
   <header>
     <div>
+      {#if isIdle && !showsApp && thisRoom.info?.title}
+        <p class="room truncate" translate="no"><bdi>{thisRoom.info.title}</bdi></p>
+      {/if}
       <h1 tabindex="-1" class={{ long: title.heading.length > MAX_LARGE_HEADING_LENGTH }}>{title.heading}</h1>
       {#if notice}
         <p class="notice" role="status">
@@ -243,6 +247,11 @@
     color: var(--muted);
     font-size: 1.5em;
     line-height: 1.25;
+  }
+  header .room {
+    margin-top: 0;
+    color: var(--accent);
+    font-weight: 700;
   }
   header .counts {
     color: var(--text);

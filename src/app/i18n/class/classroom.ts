@@ -184,6 +184,7 @@ export const classText = {
   mainPage: 'Main page',
   howToTeach: 'How to run a class',
   noServer: 'No class is running here.',
+  waitsForRoom: 'This page keeps trying, and opens the class as soon as the room is available.',
   notTeacher:
     'This is not the teacher’s address of this server. Copy the whole address, including everything after the # sign. To get it, run the server’s command with --teacher-url added.',
   noPast: 'No class is running here at the moment. You can open a file that was saved with “Save the class as a file”.',

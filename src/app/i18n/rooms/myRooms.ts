@@ -9,7 +9,6 @@ export const myRoomsText = {
   all: (count: number) => `All ${count} rooms`,
   owner: 'Owner',
   joined: 'Joined',
-  here: 'You are here',
   gone: 'Deleted or expired',
   expires: (at: number) => `Expires on ${expiryTime(at)}`,
   linkReplaced: 'The owner’s link was replaced. Ask the server’s operator for the new one.',
@@ -22,6 +21,5 @@ export const myRoomsText = {
     'This browser may hold the only copy of the owner’s link. Without it, you cannot teach in this room or delete it until the server’s operator gives you a new one. The room itself stays.',
   link: 'the owner’s link',
   copyLink: 'Copy the owner’s link',
-  forgetAnyway: 'Forget the room',
-  keep: 'Keep it'
+  confirm: { yes: 'Forget the room', no: 'Keep it' }
 }

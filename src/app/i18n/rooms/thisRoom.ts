@@ -11,7 +11,7 @@ export const thisRoomText = {
     heading: 'This room no longer exists',
     cause: (title: string | null, hasExpired: boolean) =>
       `${title === null ? 'The room at this address' : `“${isolate(title)}”`} ${hasExpired ? 'has expired' : 'has been deleted'}.`,
-    remedy: 'If your class continues in another room, ask your teacher for its code or link.',
+    remedy: 'If your class continues in another room, open its link, or enter its code on the front page.',
     kept: 'This browser still has your progress in the course and your drafts of agents and protocols.',
     frontPage: 'Go to the front page'
   }

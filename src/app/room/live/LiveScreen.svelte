@@ -10,6 +10,7 @@
   import { wasServedToClass } from '../../session/declaredServer.ts'
   import { DEFAULT_SIMULATION } from '../../session/simulation/simState.svelte.ts'
   import { whenLoaded } from '../../session/lazyLoading.ts'
+  import { thisRoom } from '../../session/thisRoom.svelte.ts'
   import { hasBacking } from '../backing/hasBacking.ts'
   import { joinUnderChosenName } from '../joining/chosenName.svelte.ts'
   import JoinPanel from '../joining/JoinPanel.svelte'
@@ -23,6 +24,7 @@
    */
   const { session, router, overlay } = useApp()
 
+  const roomTitle = $derived(thisRoom.info?.title)
   const view = $derived(session.view)
   const inTab = $derived(session.tab.extras?.list.flatMap(extra => extra.view.status?.publicKey ?? []) ?? [])
   /** A watcher has no agent, and so no place on the ring. */
@@ -167,7 +169,8 @@
     {:else if session.tab.phase === 'simulation'}
       <section class="card play" aria-label={commonText.now.play}>
         <p>
-          <strong>{commonText.now.play}</strong> {commonText.now.joinNote}
+          <strong>{roomTitle ? commonText.now.playIn(roomTitle) : commonText.now.play}</strong>
+          {commonText.now.joinNote}
           <span class="detail">{commonText.now.joinDetail}</span>
         </p>
         <JoinPanel />
@@ -317,6 +320,7 @@
   }
   .play > p {
     flex: 1 1 18rem;
+    overflow-wrap: anywhere;
     font-size: 0.875rem;
   }
   .play strong {

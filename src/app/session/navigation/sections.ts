@@ -58,6 +58,7 @@ export const SECTIONS: readonly Section[] = [
   }
 ]
 
+export const ROOMS_ICON = 'M4 4h6v6H4ZM14 4h6v6h-6ZM4 14h6v6H4ZM14 14h6v6h-6Z'
 export const HELP_ICON = 'M9 9.2a3 3 0 1 1 4.3 2.7c-.9.5-1.3 1-1.3 2.1M12 17.4v.1M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18Z'
 
 /** Returns the tab that a route belongs to, or null for a room link and an unknown address. */
