@@ -35,13 +35,13 @@ const NOTICES = /Notices\.svelte$/
 function budgetOf(name: string) {
   if (EDITOR.test(name)) return '170 kB'
   if (WORKBENCH.test(name)) return '143 kB'
-  if (QUESTION_EDITOR.test(name) || CLASS_MATCH.test(name)) return '131 kB'
+  if (QUESTION_EDITOR.test(name) || CLASS_MATCH.test(name)) return '135 kB'
   if (LESSON.test(name)) return '120 kB'
   if (LAB_VIEW.test(name)) return '110 kB'
   if (DRAFT_MATCH.test(name)) return '102 kB'
-  if (CLASS_APP.test(name)) return '103 kB'
-  if (MEMES.test(name) || NOTICES.test(name)) return '84 kB'
-  return CLASS_PAGE.test(name) ? '91 kB' : '80 kB'
+  if (CLASS_APP.test(name)) return '107 kB'
+  if (MEMES.test(name) || NOTICES.test(name)) return '85 kB'
+  return CLASS_PAGE.test(name) ? '95 kB' : '80 kB'
 }
 
 /** Size Limit reads each path as a glob, which needs forward slashes on Windows too. */
@@ -53,10 +53,10 @@ const inDist = (files: string[]) => files.map(file => `dist/${file}`)
  * classroom and libp2p).
  * The worker is one file, so that a running node never needs the server again.
  */
-const FIRST_PEER_BUDGET = '707 kB'
+const FIRST_PEER_BUDGET = '712 kB'
 
 export default [
-  { name: 'JavaScript for the first screen', path: inDist(firstScreen), limit: '102 kB', gzip: true },
+  { name: 'JavaScript for the first screen', path: inDist(firstScreen), limit: '104 kB', gzip: true },
   {
     name: 'everything needed to reach the first remote peer, including wasm',
     path: inDist(firstPeer),

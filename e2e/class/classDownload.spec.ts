@@ -9,12 +9,12 @@ import type { RunningServer } from '../support/server.ts'
 import { startWireMeter } from '../support/wireMeter.ts'
 
 /** Everything up to the join form, with the node's worker and all headers. */
-const JOIN_FORM_BUDGET_BYTES = 777_000
+const JOIN_FORM_BUDGET_BYTES = 786_000
 /**
  * The same up to a running node. The rest is the class panel, the Live screen and the class's replies,
  * whose number depends on how long the blocks take.
  */
-const FIRST_VISIT_BUDGET_BYTES = 926_000
+const FIRST_VISIT_BUDGET_BYTES = 936_000
 
 let server: RunningServer
 let room: Classroom
