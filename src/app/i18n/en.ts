@@ -98,7 +98,6 @@ export const en = {
     toAgent: 'Write an agent',
     join: 'Take part',
     watch: 'Just watch',
-    playIn: (title: string) => `Join “${isolate(title)}”`,
     play: 'Play',
     joinNote: 'Join a room, a small blockchain network.',
     joinDetail: 'Your tab becomes one of its computers, called nodes.',

@@ -24,7 +24,7 @@ export function browserStorage(kind: StorageKind = 'localStorage'): Storage | nu
 /** Returns the storage of all rooms, or null if the browser denies it, in which case even reading the property throws. */
 export function originStorage(kind: StorageKind = 'localStorage'): Storage | null {
   try {
-    return globalThis[kind] ?? null
+    return globalThis[kind]
   } catch {
     return null
   }

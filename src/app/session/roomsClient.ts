@@ -24,10 +24,6 @@ export const askServer = <Request extends ServerRequest>(
   call: Request
 ): Promise<ApiResult<ServerCalls[Request['kind']]['reply']>> => post(new URL(`.${ROOMS_PATH}`, server), secret, call)
 
-/** Returns the address of the server that holds the room at this address. */
-export const serverOf = (room: URL, { name }: Pick<RoomInfo, 'name'>): URL =>
-  new URL(name === null ? './' : '../../', room)
-
 function post<Reply>(url: URL, secret: string, call: object): Promise<ApiResult<Reply>> {
   // No page of another origin can send `x-requested-with`.
   const headers = { 'x-requested-with': 'quorumble', ...(secret && { [CREDENTIAL_HEADER]: secret }) }

@@ -4,7 +4,6 @@
  * browsing: only the build's own list of files is ever written to the cache. A server's rooms
  * serve the same files below their own paths, and share this one copy.
  */
-import { ROOMS_SEGMENT } from '#shared/rooms/roomAddress'
 
 /** What the build tells the worker about itself (scripts/build/offlineWorker.ts). */
 export interface Build {
@@ -45,8 +44,8 @@ const DOCUMENT_ALIASES = new Map([
   ['', MAIN_PAGE],
   ['embed', EMBED_PAGE]
 ])
-/** Matches the room's part of a path in the scope, which is empty for the main room. */
-const ROOM_FOLDER = new RegExp(`^(?:${ROOMS_SEGMENT}/[^/]+/)?`)
+/** A room's folder within the scope, as `roomPath` in src/shared/rooms names it. */
+const ROOM_FOLDER = /^r\/[^/]+\//
 const FRAME_DESTINATIONS = ['iframe', 'frame']
 
 const hasType = (response: Response, type: string): boolean =>
@@ -114,7 +113,7 @@ export class OfflineCopy {
     const { origin, pathname, search } = new URL(request.url)
     if (request.method !== 'GET' || !(origin + pathname).startsWith(scope)) return null
     const inScope = (origin + pathname).slice(scope.length)
-    const room = ROOM_FOLDER.exec(inScope)![0]
+    const room = ROOM_FOLDER.exec(inScope)?.[0] ?? ''
     const path = inScope.slice(room.length)
     if (request.mode !== 'navigate') {
       if (!this.#build.assets.includes(path)) return null

@@ -1,7 +1,9 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity'
+  import { roomInPath } from '#shared/rooms/roomInPath'
   import { commonText } from '../../i18n/index.ts'
   import { useApp } from '../../session/appContext.ts'
+  import { pageFolder } from '../../session/browserStorage.ts'
   import { isHall, liveNodes, simulatedNodes } from './ringLayout.ts'
   import { LAZY_PARTS } from './lazyParts.ts'
   import { repairHash } from '../../session/navigation/repairHash.ts'
@@ -24,7 +26,6 @@
    */
   const { session, router, overlay } = useApp()
 
-  const roomTitle = $derived(thisRoom.info?.title)
   const view = $derived(session.view)
   const inTab = $derived(session.tab.extras?.list.flatMap(extra => extra.view.status?.publicKey ?? []) ?? [])
   /** A watcher has no agent, and so no place on the ring. */
@@ -48,8 +49,10 @@
   }
 
   const isShort = new MediaQuery('(max-height: 619px)')
+  /** A visitor who has opened a room's own link has come to join it. */
+  const isInvited = roomInPath(pageFolder()).name !== null
   /** A phone has no space below the simulation for a passphrase or a failure, and the shortest ones not even for a name. */
-  const isStepFirst = $derived(!session.live && (isShort.current || session.tab.phase === 'failed'))
+  const isStepFirst = $derived(!session.live && (isInvited || isShort.current || session.tab.phase === 'failed'))
 
   const isGoalsAddress = () => new URLSearchParams(repairHash(location.hash).query).get('open') === 'goals'
   let showsGoals = $derived(router.route.screen === 'now' && isGoalsAddress())
@@ -169,7 +172,7 @@
     {:else if session.tab.phase === 'simulation'}
       <section class="card play" aria-label={commonText.now.play}>
         <p>
-          <strong>{roomTitle ? commonText.now.playIn(roomTitle) : commonText.now.play}</strong>
+          <strong><bdi>{thisRoom.info?.title ?? commonText.now.play}</bdi></strong>
           {commonText.now.joinNote}
           <span class="detail">{commonText.now.joinDetail}</span>
         </p>

@@ -4,7 +4,7 @@ import { Router } from './router.svelte.ts'
 
 /** Fakes the parts of the browser's history and scrolling that the router uses. */
 class FakeBrowser {
-  readonly location = { hash: '#/chain' }
+  readonly location = { pathname: '/', hash: '#/chain' }
   readonly listeners = new Map<string, () => void>()
   readonly entries: { hash: string; state: unknown }[] = [{ hash: '#/chain', state: null }]
   index = 0
