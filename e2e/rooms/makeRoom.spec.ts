@@ -64,7 +64,7 @@ describe('a server on which rooms need a link', () => {
     await operator.getByLabel('Time between blocks').selectOption('8 s')
     await operator.getByLabel('The server anchors the room').uncheck()
     const { url } = await submitRoomForm(operator, 'Options')
-    expect(await statusAt(url)).toMatchObject({ family: 'chaos', blockIntervalMs: 8000, room: { recovery: 'proven' } })
+    expect(await statusAt(url)).toMatchObject({ family: 'chaos', room: { blockIntervalMs: 8000, recovery: 'proven' } })
   })
 
   it('makes one room, although the reply is lost and the page is reloaded', async () => {

@@ -16,7 +16,8 @@ export class ServerWatch {
   failure = $state('')
   isRefused = $state(false)
   readonly #secret: string
-  #latestRequest = 0
+  #requests = 0
+  #shownRequest = 0
 
   constructor(server: URL, secret: string) {
     this.server = server
@@ -46,10 +47,11 @@ export class ServerWatch {
   }
 
   async refresh(): Promise<void> {
-    const request = ++this.#latestRequest
+    const request = ++this.#requests
     const result = await askServer(this.server, this.#secret, { kind: 'list' })
     // A reply that a change has overtaken would put back what was changed.
-    if (request !== this.#latestRequest) return
+    if (request < this.#shownRequest) return
+    this.#shownRequest = request
     this.failure = result.ok ? '' : result.message
     this.isRefused = !result.ok && isWrongSecret(result)
     if (!result.ok) return
