@@ -1,10 +1,8 @@
 <script lang="ts">
-  import type { RoomInfo } from '#shared/rooms/roomsApi'
   import { classText } from '#app/i18n/class/classroom'
   import { teacherText as text } from '#app/i18n/class/teacherScreen'
   import { thisRoomText } from '#app/i18n/rooms/thisRoom'
-  import { pageRoom } from '#app/rooms/pageAddress'
-  import { askRoomInfo } from '#app/session/roomsClient'
+  import { thisRoom } from '#app/session/thisRoom.svelte.js'
   import Confirmation from '#app/ui/Confirmation.svelte'
   import FailedPart from '#app/ui/FailedPart.svelte'
   import AddressPicker from '../address/AddressPicker.svelte'
@@ -21,11 +19,10 @@
   let confirming = $state<'end' | 'group' | null>(null)
   let isOpening = $state(false)
   let offersPhone = $state(false)
-  let room = $state.raw<RoomInfo | null>(null)
   let isManaging = $state(false)
   let manageButton = $state<HTMLElement>()
   const hasServer = $derived(client.advertised !== null)
-  const isConnected = $derived(client.error === null)
+  const room = $derived(thisRoom.info)
 
   /** The summaries tell each student whether their answer is right, which *Continue the class* cannot take back. */
   const isAnswering = $derived(
@@ -33,11 +30,6 @@
   )
   $effect(() => {
     if (!isAnswering && confirming === 'end') confirming = null
-  })
-
-  // Another screen may have renamed the room, or the server may have been away at first.
-  $effect(() => {
-    if (hasServer && isConnected) void askRoomInfo(pageRoom()).then(reply => reply.ok && (room = reply.value))
   })
 
   function closePanel() {
@@ -119,7 +111,7 @@
         info={room}
         publicUrl={urlOfAddress(client.advertised.address)}
         secret={client.secret!}
-        onrename={renamed => (room = renamed)}
+        onrename={renamed => (thisRoom.info = renamed)}
         onclose={closePanel}
       />
     {:catch}
