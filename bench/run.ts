@@ -26,6 +26,7 @@ import { oldRoom } from './oldRoom.ts'
 import { plots } from './plots.ts'
 import { formatReport } from './report.ts'
 import type { Report } from './report.ts'
+import { rooms } from './rooms/rooms.ts'
 import { simulator } from './simulator.ts'
 import { sync } from './sync.ts'
 import { tab } from './tab.ts'
@@ -55,6 +56,8 @@ const { values } = parseFlags({
     // The departed visitors in the old-room benchmark, and the blocks in each of its measurements.
     visitors: { type: 'string' },
     blocks: { type: 'string' },
+    // The only part of the rooms benchmark to run.
+    job: { type: 'string' },
     // The remaining options are those of the testnet benchmark.
     tools: { type: 'string' },
     'install-tools': { type: 'boolean' },
@@ -83,6 +86,7 @@ const BENCHMARKS: Record<string, () => Report | Promise<Report>> = {
   traffic,
   hall,
   'roll-call': rollCall,
+  rooms: () => rooms(values),
   finality,
   leaving,
   lecture,
