@@ -182,6 +182,7 @@ const SERVER_FOLDERS = [
   'address',
   'backup',
   'rooms/stored',
+  'rooms/sharing',
   'rooms',
   'rooms/api',
   'listener',

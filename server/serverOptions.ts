@@ -139,6 +139,8 @@ export interface ServerOptions extends RoomOptions {
   visitorsMakeRooms: boolean
   /** How long a room stays awake while nobody uses it, or null if rooms never sleep. */
   sleepAfterMs: number | null
+  /** The disk space of each room that the operator or a colleague has made. If omitted, the default applies. */
+  roomDiskBytes?: number | undefined
   /** Further host names under which the class is served over plain http. */
   allowedHosts?: readonly string[]
   /**

@@ -9,6 +9,7 @@ const QUESTIONS = 'src/shared/classroom/classQuestions.ts'
 const CONTEST = 'src/shared/contest/contest.ts'
 const APPS = 'src/shared/apps/apps.ts'
 const MEME_TEXT = 'src/core/memeFormat/memeText.ts'
+const ROOMS = 'server/rooms/limits.ts'
 const WORKBENCH = 'src/shared/workbench/workbench.ts'
 
 const UNITS: readonly [suffix: RegExp, text: (value: number) => string][] = [
@@ -183,12 +184,35 @@ could sign a vote that conflicts with an earlier one.
 
 | Limit | Value | Beyond it |
 |---|---|---|
-| TCP connections | ${limit('server/listener/frontServer.ts', 'MAX_CONNECTIONS')} | A new connection replaces the one that has been idle longest, or the oldest HTTP request. |
+| TCP connections | ${limit('server/rooms/capacity.ts', 'MAX_CONNECTIONS')} | A new connection replaces the one that has been idle longest, or the oldest HTTP request. |
 | WebSockets | ${limit('server/http/relayGate.ts', 'RELAY_LIMITS.maxSockets')}, and ${limit('server/http/relayGate.ts', 'RELAY_LIMITS.maxSocketsPerAddress')} from one IP address | Further ones are refused. |
 | Traffic from one WebSocket | ${limit('server/http/relayGate.ts', 'RELAY_LIMITS.bytesPerSecond')}, after a burst of ${limit('server/http/relayGate.ts', 'RELAY_LIMITS.burstBytes')} | The server reads more slowly. |
 | Time to send a request's headers | ${limit('server/listener/frontServer.ts', 'HEADERS_TIMEOUT_MS')} | The connection is closed. |
 | Open event streams | ${limit('server/http/eventStreams.ts', 'MAX_BLOCK_STREAMS')} of blocks, and ${limit('server/http/eventStreams.ts', 'MAX_STATUS_STREAMS')} of each status | The answer is 503, with \`too-many-listeners\`. |
 | Time for which the node may hang | ${limit('server/api/httpApi.ts', 'MAX_TICK_AGE_MS')} | \`/healthz\` answers 503. |
+
+## Many rooms on one server
+
+| Limit | Value | Beyond it |
+|---|---|---|
+| Rooms | ${limit(ROOMS, 'MAX_ROOMS')}, of which ${limit(ROOMS, 'MAX_ROOMS_PER_LINK')} for one maker's link and ${limit(ROOMS, 'FOR_VISITORS.maxRooms')} for all visitors | No room is made. |
+| Rooms that visitors at one IP address make | ${limit(ROOMS, 'MAX_DAILY_ROOMS_PER_ADDRESS')} a day | The answer is 429, with \`too-many-rooms\`. |
+| Makers' links | ${limit(ROOMS, 'MAX_MAKER_LINKS')} | Revoke one first. |
+| Life of a visitor's room | ${limit(ROOMS, 'FOR_VISITORS.lifetimeDays')} days | The room is deleted. |
+| Rooms that are awake | ${limit(ROOMS, 'MAX_AWAKE_ROOMS')}, of which ${limit(ROOMS, 'MAX_AWAKE_VISITOR_ROOMS')} visitors'. Fewer if the process may open fewer than about 6,700 files | An unused room sleeps early. If there is none, the answer is 503, with \`server-busy\`. |
+| Devices in one room | ${limit(ROOMS, 'FOR_VISITORS.maxDevices')} in a visitor's room, and otherwise the [server's WebSockets](#server) | The WebSocket gets 503, with \`room-full\`. The page says so, and joins when another device leaves. |
+| Open requests and event streams of one room | ${limit(ROOMS, 'REQUESTS_PER_DEVICE')} for each device that it may have | The answer is 503, with \`busy\` and \`Retry-After\`. An \`EventSource\` is asked to reconnect. |
+| Simulated students in a visitor's room | ${limit(ROOMS, 'FOR_VISITORS.maxSimulatedStudents')} | No more can be added. |
+| Simulated students and bots in all rooms | ${limit(ROOMS, 'MAX_SIMULATED_NODES')}, on ${limit(ROOMS, 'MAX_STUDENT_THREADS')} threads, which rooms do not share | The teacher's screen says how many the class can have for now. |
+| Size of a room | ${limit(ROOMS, 'DEFAULT_ROOM_BYTES')} or \`--room-disk\`, and ${limit(ROOMS, 'FOR_VISITORS.maxBytes')} for a visitor's. The main room has no limit | The room makes no more blocks, and loses nothing. WebSockets, transactions and commands for applications get 507, with \`room-too-large\`. Reading, the teacher's results, download and deletion still work. |
+| Free disk space | At least ${limit(ROOMS, 'MIN_FREE_BYTES')} | No room is made, and visitors' rooms stop in the same way, with \`disk-low\`. |
+
+All rooms together may use three quarters of the TCP connections for WebSockets, and half of them for open requests. Of
+these, and of the simulated students and their threads, one room gets at most three quarters of what the others leave.
+All visitors' rooms together get at most a third. A server with only its main room keeps nothing back.
+
+While several rooms are awake, each may use the main thread for ${limit('server/http/workQueue.ts', 'SLICE_MS')} at a time, and all visitors' rooms count as one. A
+busy room's requests and messages wait for its next turn.
 
 ## What a peer may send
 

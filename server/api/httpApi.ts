@@ -8,7 +8,7 @@ import type { ClassService } from '../classroom/classService.ts'
 import type { ServerBots } from '../classroom/simulated/bots.ts'
 import type { ServerNode } from '../node/serverNode.ts'
 import { readOpenApi } from '../packageFiles.ts'
-import type { ApiResponses } from '../http/apiTypes.ts'
+import type { ApiError, ApiResponses } from '../http/apiTypes.ts'
 import type { ClassAccess } from './classAccess.ts'
 import { BodyPart } from '../http/compression.ts'
 import { CORS_HEADERS } from '../http/cors.ts'
@@ -44,16 +44,23 @@ export interface HttpApiInit {
   iceServers?: () => IceServer[]
   /** If omitted or null, the server runs no bots. */
   bots?: () => ServerBots | null
+  /** Returns why the relay would refuse another socket, or null. */
+  socketRefusal?: () => ApiError | null
+  /** Returns why the room must not grow, or null. Its node is suspended for that time. */
+  frozenBy?: () => ApiError | null
 }
 
 const API_PATHS = [...new Set(ENDPOINTS.map(({ path }) => path))].filter(path => path.startsWith('/api/'))
 const NO_SUCH_ENDPOINT = { code: 'no-such-endpoint', message: `Unknown endpoint. The API has ${API_PATHS.join(', ')}.` }
 const STARTING = { code: 'starting', message: 'The node is still starting. Try again in a second.' }
 const RETRY_SOON = { 'retry-after': '1' }
+/** The requests that a frozen room refuses. Those of its class are small, and the teacher needs them for the results. */
+const GROWING: readonly Endpoint['id'][] = ['submitTransaction', 'addPracticeNodes', 'sendAppCommand']
 
 /** Creates the handler for /api/…, /metrics and /healthz. */
 export function createHttpApi(init: HttpApiInit): Handler {
-  const routes = createNodeRoutes(init.iceServers ?? (() => []), init.bots ?? (() => null), init.apps)
+  const { apps, bots = () => null, iceServers = () => [], socketRefusal = () => null } = init
+  const routes = createNodeRoutes(iceServers, bots, apps, socketRefusal)
 
   async function answer(
     request: IncomingMessage,
@@ -68,6 +75,8 @@ export function createHttpApi(init: HttpApiInit): Handler {
       return sendParts(request, response, 200, [new BodyPart(await init.metrics.metrics())], headers)
     }
     if (id === 'getOpenApi') return sendJson(request, response, 200, await readOpenApi(), CORS_HEADERS)
+    const frozenBy = GROWING.includes(id) ? init.frozenBy?.() : null
+    if (frozenBy) return sendError(request, response, 507, frozenBy, CORS_HEADERS)
     const node = init.node()
     const isEventSource = wantsEvents(request) && endpoint.produces?.includes('text/event-stream') === true
     if (node === null && isEventSource) return askToReconnect(response, CORS_HEADERS)
@@ -129,12 +138,14 @@ function errorStatus({ errors = {} }: Endpoint, code: string): number {
  * Responds with 200 if the node is running and ticking, otherwise with 503 and the reason. A paused
  * room also gets 200, because restarting the server would not bring its validators back.
  */
-function health({ classroom, node, now }: HttpApiInit, request: IncomingMessage, response: ServerResponse): void {
+function health(init: HttpApiInit, request: IncomingMessage, response: ServerResponse): void {
+  const { classroom, node, now } = init
+  const isFrozen = Boolean(init.frozenBy?.())
   const currentNode = node()
   const age = currentNode ? now() - currentNode.lastTickAt : 0
   if (currentNode === null)
     sendError(request, response, 503, { code: 'starting', message: 'The node is still starting.' })
-  else if (age > MAX_TICK_AGE_MS && classroom?.isSuspended !== true)
+  else if (age > MAX_TICK_AGE_MS && classroom?.isSuspended !== true && !isFrozen)
     sendError(request, response, 503, {
       code: 'stalled',
       message: `The node has not ticked for ${Math.round(age / 1000)} s. Restart the server.`
@@ -146,7 +157,7 @@ function health({ classroom, node, now }: HttpApiInit, request: IncomingMessage,
       height,
       finalHeight,
       paused: paused !== null,
-      storage: storage?.state ?? 'ok'
+      storage: isFrozen ? 'full' : (storage?.state ?? 'ok')
     }
     sendJson(request, response, 200, body, CORS_HEADERS)
   }

@@ -9,7 +9,7 @@ import type { HostedApps } from '../apps/hostedApps.ts'
 import { BOTS_DISABLED } from '../classroom/simulated/bots.ts'
 import type { ServerBots } from '../classroom/simulated/bots.ts'
 import type { ServerNode } from '../node/serverNode.ts'
-import type { ApiResponses } from '../http/apiTypes.ts'
+import type { ApiError, ApiResponses } from '../http/apiTypes.ts'
 import { streamBlocks } from './blockStream.ts'
 import { BodyPart } from '../http/compression.ts'
 import { CORS_HEADERS } from '../http/cors.ts'
@@ -68,7 +68,8 @@ const BAD_BLOCK_ID = refuse(
 export function createNodeRoutes(
   iceServers: () => IceServer[],
   bots: () => ServerBots | null,
-  apps: HostedApps | undefined
+  apps: HostedApps | undefined,
+  socketRefusal: () => ApiError | null
 ): { [Id in NodeOperation]: Route<Id> } {
   const blockStreams = new EventStreams(MAX_BLOCK_STREAMS)
   const miningStreams = new EventStreams(MAX_STATUS_STREAMS)
@@ -102,7 +103,7 @@ export function createNodeRoutes(
       wantsEvents(request) ? streamStatus(response, spaceStreams, () => spaceEvent(node)) : node.space(null),
     getProof: proofFile,
     getWitness: witnessRoute(),
-    getBootstrap: context => bootstrap(context, iceServers(), bots()?.isAvailable === true),
+    getBootstrap: context => bootstrap(context, iceServers(), bots()?.isAvailable === true, socketRefusal()),
     addPracticeNodes: () => bots()?.request() ?? BOTS_DISABLED
   }
 }
@@ -153,7 +154,8 @@ const submitTransaction: Route<'submitTransaction'> = async ({ request, node }) 
 function bootstrap(
   { request, node }: RouteContext,
   iceServers: IceServer[],
-  hasBots: boolean
+  hasBots: boolean,
+  refusal: ApiError | null
 ): Reply<ApiResponses['getBootstrap']> {
   const address = requestedAddress(request.headers)
   if (address === null)
@@ -172,7 +174,8 @@ function bootstrap(
     mode,
     stateBytes: node.stateBytes?.(),
     ...(iceServers.length > 0 && { iceServers }),
-    ...(hasBots && { practiceNodes: true })
+    ...(hasBots && { practiceNodes: true }),
+    ...(refusal && { refusal: { code: refusal.code, message: refusal.message } })
   }
   return { ok: true, value }
 }

@@ -58,6 +58,8 @@ export interface Bootstrap {
   iceServers?: IceServer[]
   /** True if the server can run bots in this room, and otherwise omitted. */
   practiceNodes?: boolean
+  /** Why the relay would refuse another WebSocket now: `room-full`, `room-too-large` or `disk-low`. Otherwise omitted. */
+  refusal?: ApiError
 }
 
 /** Response of `GET /api/witness/<height or hash>`. */

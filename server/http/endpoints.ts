@@ -66,6 +66,8 @@ const AGENT_ID: Parameter = {
   schema: { type: 'string', pattern: '^([0-9a-fA-F]{64}|[0-9a-fA-F]{40})$' }
 }
 const AGENT = { parameters: [AGENT_ID], errors: { 400: ['bad-agent-key'], 404: ['unknown-agent'] } }
+/** A room that has no disk space of its own left refuses whatever would make it grow. */
+const NO_SPACE = { 507: ['room-too-large', 'disk-low'] }
 const CLASS_REFUSALS = ['cross-origin', 'unknown-host', 'bad-host']
 
 /** The path to which signed transactions are submitted. */
@@ -228,7 +230,8 @@ To post, sign the intent \`{ kind: 'post', channel, text }\` and [submit it](#po
     errors: {
       400: ['bad-hex', 'duplicate', 'insufficient-balance', 'unknown-sender', 'nonce-taken', OTHER_CODES],
       413: ['body-too-large'],
-      429: ['mempool-full', 'mempool-sender-full', 'rate-limited']
+      429: ['mempool-full', 'mempool-sender-full', 'rate-limited'],
+      ...NO_SPACE
     },
     description:
       'Submits a transaction that was signed elsewhere. The body is the hex-encoded transaction, as returned by `signTransaction` in the [library](../guides/library.md), alone or as `{"transaction":"<hex digits>"}`. The [example script](../examples/sign.mjs) creates a key and signs a registration. Status 202 means that the transaction is in the mempool, not that it is final. Status 429 means that the node has no room for it now: send the same bytes again after the seconds in `Retry-After`. Do so too if an answer is lost, because signing again makes another transaction with another id.',
@@ -358,7 +361,7 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     summary: 'Get what a node needs to join',
     errors: { 400: ['bad-host'] },
     description:
-      'Returns what a page or another node needs to join: the network id, the genesis, and the relay address at the host that the client used. `iceServers` is present if the operator names [STUN or TURN servers](../guides/hosting.md#stun-and-turn), and `practiceNodes` if the server can run [bots](../guides/hosting.md#bots).',
+      'Returns what a page or another node needs to join: the network id, the genesis, and the relay address at the host that the client used. `iceServers` is present if the operator names [STUN or TURN servers](../guides/hosting.md#stun-and-turn), and `practiceNodes` if the server can run [bots](../guides/hosting.md#bots). `refusal` says why the relay would refuse another WebSocket, while it would.',
     example: '/api/bootstrap'
   },
   {
@@ -366,7 +369,7 @@ If the node stops, the room changes or a block is no longer stored, the stream c
     method: 'POST',
     path: BOTS_PATH,
     summary: 'Start the bots',
-    errors: { 409: ['practice-disabled', 'class-running', 'unsuitable-room', 'room-paused'] },
+    errors: { 409: ['practice-disabled', 'class-running', 'unsuitable-room', 'room-paused'], ...NO_SPACE },
     description:
       'Starts the server’s two [bots](../guides/hosting.md#bots), so that a visitor in a small room can vote. The request has no body. It starts none if no other node is connected or the room has enough validators. Unless a browser is connected, they leave a minute after the last request.',
     example: BOTS_PATH
@@ -431,7 +434,8 @@ If the node stops, the room changes or a block is no longer stored, the stream c
       403: [...CLASS_REFUSALS, 'not-in-class', 'not-teacher'],
       404: ['unknown-app'],
       409: ['too-many-apps', 'too-many-offers', 'no-channels', 'not-saved'],
-      413: ['body-too-large']
+      413: ['body-too-large'],
+      ...NO_SPACE
     },
     description:
       'Carries a student’s offer of a file, or the teacher’s command to add, show, reset or withdraw one. Only this server’s own page is meant to call it.',

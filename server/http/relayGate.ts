@@ -3,13 +3,16 @@
  * socket count, bandwidth and idle time.
  */
 import type { Socket } from 'node:net'
+import { STATUS_CODES } from 'node:http'
 import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { MAX_RELAY_CONNECTIONS } from '#platform/libp2p/limits'
 import type { WebSocketUpgrade } from '#platform/server/sharedPort'
+import type { ApiError } from './apiTypes.ts'
 import { ownPath } from './mountPath.ts'
 import { isLocalClient } from './requestAddress.ts'
 import { throttledSocket } from './throttledSocket.ts'
+import type { RateLimit } from './throttledSocket.ts'
 
 export type AcceptWebSocket = (upgrade: WebSocketUpgrade) => void
 
@@ -19,11 +22,9 @@ export interface RelayTraffic {
   received: number
 }
 
-export interface RelayLimits {
+export interface RelayLimits extends RateLimit {
   maxSockets: number
   maxSocketsPerAddress: number
-  bytesPerSecond: number
-  burstBytes: number
   idleTimeoutMs: number
 }
 
@@ -109,6 +110,10 @@ export class RelayGate {
   /** Closes all sockets and rejects new ones. */
   close(): void {
     this.closed = true
+    this.disconnectAll()
+  }
+
+  disconnectAll(): void {
     for (const socket of this.sockets) socket.destroy()
   }
 
@@ -140,6 +145,18 @@ function addTraffic(total: RelayTraffic, { bytesWritten, bytesRead }: Socket): v
   total.received += bytesRead
 }
 
+/** A browser shows a page neither the status nor the reason, so `/api/bootstrap` has the reason too. */
+export function sendRefusedUpgrade(client: Duplex, status: number, { code, message }: ApiError): void {
+  const body = JSON.stringify({ code, message })
+  const headers = `connection: close\r\ncontent-type: application/json\r\ncontent-length: ${Buffer.byteLength(body)}`
+  endWith(client, `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\n${headers}\r\n\r\n${body}`)
+}
+
 export function sendRejection(client: Duplex, status: string): void {
-  if (client.writable) client.end(`HTTP/1.1 ${status}\r\nconnection: close\r\ncontent-length: 0\r\n\r\n`)
+  endWith(client, `HTTP/1.1 ${status}\r\nconnection: close\r\ncontent-length: 0\r\n\r\n`)
+}
+
+/** A client that never closes its own end would otherwise keep the connection. */
+function endWith(client: Duplex, response: string): void {
+  if (client.writable) client.end(response, () => client.destroy())
 }

@@ -2,6 +2,12 @@
 import type { IncomingMessage } from 'node:http'
 
 const bodies = new WeakMap<IncomingMessage, Promise<string | null>>()
+const waits = new WeakMap<IncomingMessage, () => Promise<unknown>>()
+
+/** A body that arrives only after its reader has begun is handed over when `wait` resolves. */
+export function waitAfterLateBody(request: IncomingMessage, wait: () => Promise<unknown>): void {
+  waits.set(request, wait)
+}
 
 /**
  * Further calls for the same request return the result of the first.
@@ -14,6 +20,7 @@ export function readRequestBody(request: IncomingMessage, maxBytes: number): Pro
 }
 
 async function read(request: IncomingMessage, maxBytes: number): Promise<string | null> {
+  const isLate = !request.complete
   const parts: Buffer[] = []
   let length = 0
   for await (const part of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
@@ -21,5 +28,6 @@ async function read(request: IncomingMessage, maxBytes: number): Promise<string 
     length += part.length
     if (length > maxBytes) return null
   }
+  if (isLate) await waits.get(request)?.()
   return Buffer.concat(parts).toString()
 }

@@ -4,19 +4,24 @@ import { Duplex } from 'node:stream'
 export interface RateLimit {
   bytesPerSecond: number
   burstBytes: number
+  /** Runs jobs in order, each when the socket's room may use the thread. By default they run at once. */
+  inTurn?: (job: () => void) => void
 }
 
 /**
  * Wraps a socket in a stream that limits the rate of incoming data with a token bucket. A client
  * that exceeds the rate is paused, and no data is dropped.
  */
-export function throttledSocket(socket: Socket, { bytesPerSecond, burstBytes }: RateLimit): Duplex {
+export function throttledSocket(socket: Socket, limit: RateLimit): Duplex {
+  const { bytesPerSecond, burstBytes, inTurn = job => job() } = limit
   let tokens = burstBytes
   let refilledAt = performance.now()
   let penalty: NodeJS.Timeout | null = null
   let wantsData = true
+  let isWaiting = false
+  const mayRead = (): boolean => wantsData && !isWaiting && penalty === null
   const resumeIfAllowed = (): void => {
-    if (wantsData && penalty === null) socket.resume()
+    if (mayRead()) socket.resume()
   }
   const stream = new Duplex({
     read() {
@@ -44,11 +49,17 @@ export function throttledSocket(socket: Socket, { bytesPerSecond, burstBytes }: 
         },
         (-tokens / bytesPerSecond) * 1000
       )
-    wantsData = stream.push(chunk)
-    if (!wantsData || penalty !== null) socket.pause()
+    isWaiting = true
+    inTurn(() => {
+      isWaiting = false
+      wantsData = stream.push(chunk)
+      resumeIfAllowed()
+    })
+    if (!mayRead()) socket.pause()
   })
-  socket.once('end', () => stream.push(null))
-  socket.once('close', () => stream.destroy())
+  // A node's goodbye may still be waiting.
+  socket.once('end', () => inTurn(() => stream.push(null)))
+  socket.once('close', () => inTurn(() => stream.destroy()))
   stream.on('error', () => socket.destroy())
   return stream
 }

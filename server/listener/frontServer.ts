@@ -12,6 +12,7 @@ import { answerPreflight } from '../http/cors.ts'
 import { POST_PATHS } from '../http/endpoints.ts'
 import { frameRedirect } from './framing.ts'
 import { ownPath, withClosingSlash } from '../http/mountPath.ts'
+import { capacityOf } from '../rooms/capacity.ts'
 import { StartError } from '../startError.ts'
 import { RELAY_LIMITS } from '../http/relayGate.ts'
 import type { RelayGate, RelayLimits } from '../http/relayGate.ts'
@@ -44,12 +45,6 @@ const KEEP_ALIVE_MS = 130_000
 /** How often requests are checked against the two sending timeouts. Node's default is 30 s. */
 const TIMEOUT_CHECK_MS = 1_000
 /**
- * The maximum number of concurrent TCP connections. All relay sockets together leave almost half
- * for HTTP clients. At the limit, a new connection replaces the one that has been idle longest, or
- * else the HTTP connection with the oldest request, so slow clients cannot lock others out.
- */
-const MAX_CONNECTIONS = 4_096
-/**
  * The maximum number of requests that may wait behind a response on one connection. More close the
  * connection. Browsers do not pipeline requests.
  */
@@ -58,7 +53,7 @@ const MAX_PIPELINED_REQUESTS = 16
 /** With few file descriptors, a quarter of them stays free for HTTP. */
 export const affordableRelayLimits = (): RelayLimits => ({
   ...RELAY_LIMITS,
-  maxSockets: Math.min(RELAY_LIMITS.maxSockets, 0.75 * socketBudget())
+  maxSockets: Math.min(RELAY_LIMITS.maxSockets, capacityOf(socketBudget(), false).sockets)
 })
 
 export interface FrontServerInit {
@@ -86,11 +81,12 @@ export class FrontServer {
   private readonly idleSockets = new Set<Duplex>()
   private readonly waitingRequests = new WeakMap<Socket, number>()
   private readonly latestResponses = new WeakMap<Socket, ServerResponse>()
-  private readonly maxConnections: number
+  private maxConnections: () => number
 
   constructor(init: FrontServerInit) {
     this.init = init
-    this.maxConnections = init.maxConnections ?? Math.min(MAX_CONNECTIONS, socketBudget())
+    const maxConnections = init.maxConnections ?? capacityOf(socketBudget(), false).connections
+    this.maxConnections = () => maxConnections
     this.server = createServer({
       maxHeaderSize: MAX_HEADER_BYTES,
       headersTimeout: HEADERS_TIMEOUT_MS,
@@ -113,11 +109,16 @@ export class FrontServer {
     })
   }
 
+  /** Replaces the limit with one that may change, as it does when rooms need some of the descriptors. */
+  limitConnections(max: () => number): void {
+    this.maxConnections = max
+  }
+
   private admit(socket: Socket): void {
     this.sockets.add(socket)
     this.httpSockets.add(socket)
     socket.once('close', () => this.forget(socket))
-    if (this.sockets.size <= this.maxConnections) return
+    if (this.sockets.size <= this.maxConnections()) return
     const [oldest = socket] = this.idleSockets.size > 0 ? this.idleSockets : this.httpSockets
     this.forget(oldest)
     oldest.destroy()

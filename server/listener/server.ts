@@ -12,6 +12,7 @@ import { RelayGate } from '../http/relayGate.ts'
 import type { Site } from '../http/site.ts'
 import { DIST } from '../packageFiles.ts'
 import type { OpenNode } from '../room/roomHost.ts'
+import { limitedSite } from '../rooms/api/limitedSites.ts'
 import { Management } from '../rooms/api/management.ts'
 import { sendRefusal } from '../rooms/api/requests.ts'
 import { mainSite, siteNamed } from '../rooms/api/sites.ts'
@@ -78,8 +79,9 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
 
   const operatorSecret = await operatorSecretIn(dataDirectory).loadOrCreate()
   const management = new Management(rooms, links, operatorSecret)
-  main = mainSite(management, processMetrics())
-  siteOfRoom = name => siteNamed(name, management)
+  main = limitedSite(mainSite(management, processMetrics()), rooms.main, rooms.budget)
+  siteOfRoom = name => limitedSite(siteNamed(name, management), rooms.find(name), rooms.budget)
+  front.limitConnections(() => rooms.budget.capacity.connections)
   const running = starting.move()
   const { networkId = null, secret = null } = rooms.main.room ?? {}
   const pageIsBuilt = files.size > 0

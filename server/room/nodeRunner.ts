@@ -35,6 +35,7 @@ export class NodeRunner {
   #opened: OpenedNode | null = null
   #parts!: LastingParts
   #supervision: Disposable | undefined
+  #isFrozen = false
 
   /** @param options those with which the room was founded, and with which a new chain is */
   constructor(options: RoomOptions, host: RoomHost) {
@@ -59,6 +60,12 @@ export class NodeRunner {
     return this.#opened?.isRestored === true
   }
 
+  /** Suspends this node and those that replace it, so that they store no further block, or ends that. */
+  setFrozen(on: boolean): void {
+    this.#isFrozen = on
+    this.#opened?.setFrozen?.(on)
+  }
+
   /** @throws StartError if the store or the node cannot be opened */
   async open(options: RoomOptions): Promise<ServerNode> {
     const store = await openStore(options, this.#host.report)
@@ -69,6 +76,7 @@ export class NodeRunner {
       throw explainNewerRules(error)
     }
     this.#options = options
+    this.setFrozen(this.#isFrozen)
     return this.#opened.node
   }
 
@@ -79,7 +87,7 @@ export class NodeRunner {
     const { report } = this.#host
     // The keys of the simulated students were restored too, and may be a quorum.
     if (opened.isRestored !== true) this.#startStudents(opened.node)
-    const isStallDeliberate = () => parts.classroom.explainsStall
+    const isStallDeliberate = () => this.#isFrozen || parts.classroom.explainsStall
     this.#supervision = supervise(opened, this.#options, { isStallDeliberate, report })
     // A room that is opened again finds the evidence, and signs nothing.
     opened.abandoned
@@ -118,7 +126,8 @@ export class NodeRunner {
       folder: simulatedDirectory(dataDirectory, node.networkId),
       relay: this.#host.localRelay,
       ask: (student, message) => classroom.answerSimulated(student, message, node),
-      isSuspended: () => classroom.isSuspended,
+      isSuspended: () => this.#isFrozen || classroom.isSuspended,
+      allowance: this.#host.students,
       keepsBots: hasBots,
       startThread: startStudentThread,
       report: this.#host.report

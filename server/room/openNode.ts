@@ -102,6 +102,8 @@ export async function openNode(
   const fast = createNodeFastVerifier()
   const computeThread = createServerComputeThread()
   opening.defer(() => computeThread?.end())
+  // Suspending a node changes its clock, so each needs its own.
+  const clock = { ...systemClock }
   const runtime: RuntimeOptions = {
     store,
     network: wrapNetwork(network),
@@ -114,7 +116,7 @@ export async function openNode(
     anchorAfterMs: options.anchorAfterMs,
     recovery: options.recovery,
     renewsRules: true,
-    clock: systemClock,
+    clock,
     ...createNodeVerifier({ verify: async check => fast.verify(check) }, computeThread),
     fastSign: nodeFastSign,
     fastVrf: await loadFastVrf(),
@@ -131,9 +133,15 @@ export async function openNode(
   if (options.isWaking !== true) reportOnOptions(node.status().room, options, isNew, report)
   opening.use(scheduleGovernance(node, options, report))
   if (options.plotBytes !== null) void ensurePlots(node, options.plotBytes, options.dataDirectory, report)
+  const suspend = createSuspendSwitch({ network, runtime: node }, clock)
+  const reasons = { experiment: false, frozen: false }
+  const suspendFor = (reason: keyof typeof reasons) => (on: boolean) => {
+    reasons[reason] = on
+    suspend(reasons.experiment || reasons.frozen)
+  }
   const controls = {
     signer: createSigner(identity.secretKey, nodeFastSign),
-    setSuspended: createSuspendSwitch({ network, runtime: node }, systemClock),
+    setSuspended: suspendFor('experiment'),
     setSplit: createSplitSwitch({ network, runtime: node }),
     anchorsNextRoom: isAnchoredBy(options) && options.authority === null,
     submit: (intent: TransactionIntent) => node.submit(intent),
@@ -144,6 +152,7 @@ export async function openNode(
     node,
     acceptWebSocket: accept,
     controls,
+    setFrozen: suspendFor('frozen'),
     isRestored: runtime.isRestored,
     abandoned: guard?.abandoned,
     afterStop: () => resources.disposeAsync()

@@ -17,7 +17,8 @@ import { teacherSecretIn } from '../classroom/teacherSecret.ts'
 import { lockDataDirectory } from '../data/dataDirectory.ts'
 import { requireDataFiles } from '../data/dataFile.ts'
 import { refuseDeniedFiles } from '../data/permissions.ts'
-import { RelayGate } from '../http/relayGate.ts'
+import type { ApiError } from '../http/apiTypes.ts'
+import { RelayGate, sendRefusedUpgrade } from '../http/relayGate.ts'
 import type { Site } from '../http/site.ts'
 import { issueIceServers } from '../node/iceServers.ts'
 import type { ServerNode } from '../node/serverNode.ts'
@@ -43,6 +44,8 @@ export interface OpenedRoom extends Site {
   isBusy: () => Promise<boolean>
   /** Continues a paused or restored room. It resolves to null, or to the reason why the room is unchanged. */
   continueWith: (how: Continuation) => Promise<string | null>
+  /** Stops the room's growth for this reason, or lets it continue. A frozen room can be read, and has no sockets. */
+  freeze: (reason: ApiError | null) => void
   /** Ends the room's threads, timers and connections, and unlocks its folder, which can then be opened again. */
   close: () => Promise<void>
 }
@@ -89,6 +92,7 @@ export async function openRoom(options: RoomOptions, host: RoomHost, founding = 
     file: classFile,
     report
   })
+  let frozenBy: ApiError | null = null
   const metrics = createMetrics(node, gate)
   const api = createHttpApi({
     node,
@@ -105,6 +109,8 @@ export async function openRoom(options: RoomOptions, host: RoomHost, founding = 
     appCommands: appCommandRoute(apps, credential => classroom.identify(credential), classroom.typedNameOf),
     iceServers: () => issueIceServers(options.iceServers ?? [], Date.now()),
     bots: () => runner.bots,
+    socketRefusal: () => frozenBy ?? host.socketRefusal?.() ?? null,
+    frozenBy: () => frozenBy,
     report
   })
   runner.serve({ classroom, gate })
@@ -118,7 +124,8 @@ export async function openRoom(options: RoomOptions, host: RoomHost, founding = 
       unanswered.add(response)
       return api(request, response, path).finally(() => unanswered.delete(response))
     },
-    upgrade: (request, socket, head) => gate.upgrade(request, socket, head),
+    upgrade: (request, socket, head) =>
+      frozenBy === null ? gate.upgrade(request, socket, head) : sendRefusedUpgrade(socket, 507, frozenBy),
     hasClass: () => runner.node !== null && classroom.isRunning(runner.node),
     metrics,
     node,
@@ -126,10 +133,17 @@ export async function openRoom(options: RoomOptions, host: RoomHost, founding = 
     connected: () => Math.max(gate.size, runner.node?.status().peers.length ?? 0),
     halt() {
       if (runner.isRestored) return 'restored'
+      // No way of continuing a paused room gives it disk space.
+      if (frozenBy !== null) return null
       return runner.node?.status().paused == null || classroom.explainsStall ? null : 'paused'
     },
     isBusy: async () => gate.size > 0 || (runner.node !== null && (await hasWork(runner.node))),
     continueWith: how => (how === 'restart' ? runner.reopenByForce() : runner.startNextNetwork()),
+    freeze(reason) {
+      frozenBy = reason
+      runner.setFrozen(reason !== null)
+      if (reason !== null) gate.disconnectAll()
+    },
     async close() {
       await using _unlockLast = resources
       const classSaved = classroom.end()

@@ -1,6 +1,8 @@
 /** What a room needs from the program that opens it. */
 import type { HostControls } from '#classHost/runtime/classInit'
 import type { NodeStore } from '#node/ports'
+import type { StudentAllowance } from '../classroom/simulated/simulatedNodes.ts'
+import type { ApiError } from '../http/apiTypes.ts'
 import type { AcceptWebSocket, RelayLimits } from '../http/relayGate.ts'
 import type { ServerNode } from '../node/serverNode.ts'
 import type { RoomOptions } from '../serverOptions.ts'
@@ -24,6 +26,10 @@ export interface RoomHost {
   relayLimits: RelayLimits
   /** Whether the teacher may replace the chain now. The old one stays on the disk, and has a count in the state folder. */
   mayReplaceChain: () => boolean
+  /** Returns why the host would refuse the room another socket, or null. */
+  socketRefusal?: () => ApiError | null
+  /** If omitted, only a class's own limit applies. */
+  students?: StudentAllowance
   /** Whether the host has locked the room's folder. Otherwise the room locks it while it is open. */
   holdsLock: boolean
 }
@@ -34,6 +40,8 @@ export interface OpenedNode {
   acceptWebSocket: AcceptWebSocket
   /** Lets a class control the node. If omitted, the node cannot host a class. */
   controls?: HostControls
+  /** Suspends the node regardless of its class, or ends that. */
+  setFrozen?: (on: boolean) => void
   /** Whether the node signs nothing until its operator has decided about a restore. */
   isRestored?: boolean
   /** Resolves if another copy of the data takes the room over while this node runs. */

@@ -79,7 +79,7 @@ export class RoomMaker {
 
   /** Returns the limits of the applicant's next room, or why they cannot have one. */
   termsFor(applicant: Applicant): Outcome<RoomTerms> {
-    const { maxRooms: _, ...limits } = ROOM_LIMITS[applicant.maker.kind]
+    const { maxRooms: _, ...limits } = this.#rooms.limits[applicant.maker.kind]
     const [roomsLeft, whenNone] = this.#allowances(applicant).toSorted(([a], [b]) => a - b)[0]!
     return roomsLeft > 0 ? done({ ...limits, roomsLeft }) : whenNone
   }

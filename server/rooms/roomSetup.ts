@@ -10,6 +10,8 @@ import { openRoom } from '../room/openRoom.ts'
 import type { OpenedRoom } from '../room/openRoom.ts'
 import type { OpenNode, RoomHost } from '../room/roomHost.ts'
 import type { RoomOptions, ServerOptions } from '../serverOptions.ts'
+import { socketRefusalOf } from './budget.ts'
+import type { Allowance } from './budget.ts'
 import { ROOM_LIMITS } from './limits.ts'
 import type { RoomSlot } from './roomSlot.ts'
 import { addressOfRoom } from './shownAddress.ts'
@@ -73,13 +75,22 @@ export function optionsOfRoom(server: ServerOptions, folder: string, record: Roo
   }
 }
 
-export function openRoomIn(slot: RoomSlot, isWaking: boolean, parts: ServerParts): Promise<OpenedRoom> {
+export function openRoomIn(
+  slot: RoomSlot,
+  isWaking: boolean,
+  parts: ServerParts,
+  allowance: Allowance
+): Promise<OpenedRoom> {
   const founding = slot.name === null ? parts.options : optionsOfRoom(parts.options, slot.folder, slot.record)
   const options = isWaking ? wakingOptions(founding) : { ...founding, hasSlept: slot.activity.isAsleep }
-  return openRoom(options, hostOf(slot, parts), founding)
+  return openRoom(options, hostOf(slot, parts, allowance), founding)
 }
 
-function hostOf(slot: RoomSlot, { address, openNode, options, relayLimits }: ServerParts): RoomHost {
+function hostOf(
+  slot: RoomSlot,
+  { address, openNode, options, relayLimits }: ServerParts,
+  allowance: Allowance
+): RoomHost {
   const path = roomPath(slot.name)
   const publicHosts = options.publicUrl === undefined ? [] : [new URL(options.publicUrl).hostname]
   return {
@@ -90,8 +101,10 @@ function hostOf(slot: RoomSlot, { address, openNode, options, relayLimits }: Ser
     teacherHosts: slot.teacherHosts,
     publicRelays: () => publicMultiaddrs({ ...options, path }),
     localRelay: localMultiaddr(options.host, options.port, path),
-    relayLimits,
     mayReplaceChain: () => slot.name === null || slot.activity.halt !== null,
+    relayLimits: { ...relayLimits, inTurn: job => allowance.work.add(job) },
+    socketRefusal: () => socketRefusalOf(allowance),
+    students: allowance.students,
     // The main room's folder holds all the others, so the server keeps it locked.
     holdsLock: slot.name === null
   }

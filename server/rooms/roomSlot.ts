@@ -7,8 +7,7 @@ import type { RoomListing } from '#shared/rooms/roomsApi'
 import type { Reporter } from '../reporter.ts'
 import type { OpenedRoom } from '../room/openRoom.ts'
 import { DamageError, StartError } from '../startError.ts'
-import { ROOM_LIMITS } from './limits.ts'
-import type { RoomLimits } from './limits.ts'
+import type { ROOM_LIMITS, RoomLimits } from './limits.ts'
 import { done, refusal, UNKNOWN_ROOM } from './refusal.ts'
 import type { Outcome, Refusal } from './refusal.ts'
 import { readActivity, writeActivity } from './stored/activity.ts'
@@ -35,6 +34,7 @@ export interface SlotInit {
   folder: string
   /** Null if the room never sleeps by itself. */
   sleepAfterMs: number | null
+  limits: typeof ROOM_LIMITS
   report: Reporter
   /** @param isWaking false only for the main room, at the server's start */
   open: (slot: RoomSlot, isWaking: boolean) => Promise<OpenedRoom>
@@ -81,7 +81,7 @@ export class RoomSlot {
   }
 
   get limits(): RoomLimits {
-    return ROOM_LIMITS[this.#record.madeBy.kind]
+    return this.#init.limits[this.#record.madeBy.kind]
   }
 
   get hasExpired(): boolean {

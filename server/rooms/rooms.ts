@@ -1,5 +1,7 @@
 /** All rooms of a server. It finds them by name, bounds how many are awake, and deletes those that have expired. */
-import { MAX_AWAKE_ROOMS, MAX_AWAKE_VISITOR_ROOMS } from './limits.ts'
+import { Budget } from './budget.ts'
+import { roomLimitsWith } from './limits.ts'
+import type { ROOM_LIMITS } from './limits.ts'
 import { refusal, UNKNOWN_ROOM } from './refusal.ts'
 import type { Outcome, Refusal } from './refusal.ts'
 import { openRoomIn, reporterOf } from './roomSetup.ts'
@@ -22,6 +24,8 @@ export class Rooms {
   readonly parts: ServerParts
   readonly folders: RoomFolders
   readonly main: RoomSlot
+  readonly limits: typeof ROOM_LIMITS
+  readonly budget = new Budget(() => this.hasOthers)
   readonly #others = new Map<string, RoomSlot>()
   #timer: NodeJS.Timeout | undefined
   #isStopped = false
@@ -30,6 +34,7 @@ export class Rooms {
   constructor(parts: ServerParts) {
     const { dataDirectory } = parts.options
     this.parts = parts
+    this.limits = roomLimitsWith(parts.options.roomDiskBytes)
     this.folders = new RoomFolders(dataDirectory)
     this.main = this.#slotFor(null, dataDirectory)
   }
@@ -96,8 +101,10 @@ export class Rooms {
       name,
       folder,
       sleepAfterMs: staysAwake ? null : sleepAfterMs,
+      limits: this.limits,
       report: reporterOf(name, this.parts.report),
-      open: (slot, isWaking) => openRoomIn(slot, isWaking, this.parts),
+      open: (slot, isWaking) =>
+        this.budget.open(slot, () => openRoomIn(slot, isWaking, this.parts, this.budget.of(slot))),
       admit: slot => this.#admit(slot)
     })
   }
@@ -107,8 +114,9 @@ export class Rooms {
     if (slot === this.main) return null
     const awake = [...this.#others.values().filter(other => other !== slot && other.isAwakeOrWaking)]
     const awakeVisitors = awake.filter(isVisitors)
-    const isOverVisitors = isVisitors(slot) && awakeVisitors.length >= MAX_AWAKE_VISITOR_ROOMS
-    if (!isOverVisitors && awake.length < MAX_AWAKE_ROOMS) return null
+    const { awakeRooms, awakeVisitorRooms } = this.budget.capacity
+    const isOverVisitors = isVisitors(slot) && awakeVisitors.length >= awakeVisitorRooms
+    if (!isOverVisitors && awake.length < awakeRooms) return null
     // A room that is still waking could be waiting for this one.
     const candidates = (isOverVisitors ? awakeVisitors : awake).filter(({ room }) => room?.connected() === 0)
     for (const other of candidates.toSorted((a, b) => (a.usedAt ?? 0) - (b.usedAt ?? 0)))

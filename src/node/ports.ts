@@ -88,8 +88,8 @@ export interface NetworkInfo {
   dataPath: 'transferred' | 'forwarded' | 'none'
 }
 
-/** What a room's server says over HTTP. `silent` is a timeout, and `unreachable` any other failure. */
-export type ServerAnswer = 'same-room' | 'other-room' | 'silent' | 'unreachable'
+/** What a room's server says over HTTP. With `full` it refuses WebSockets. `silent` is a timeout, and `unreachable` any other failure. */
+export type ServerAnswer = 'same-room' | 'full' | 'other-room' | 'silent' | 'unreachable'
 
 /** Asks a room's servers which room they host, to explain why a node has no link to them. */
 export interface ServerProbe {

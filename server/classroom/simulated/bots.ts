@@ -37,6 +37,10 @@ const UNSUITABLE_ROOM = refusal(
   'Bots need an open room that this server can recover. Invite someone instead.'
 )
 const ROOM_PAUSED = refusal('room-paused', 'The room is paused, so no node can join. Try again when it has resumed.')
+const SERVER_BUSY = refusal(
+  'busy',
+  'The server runs as many bots and simulated students as it can. Invite someone, or try again in a few minutes.'
+)
 
 interface ServerBotsInit {
   node: Pick<ServerNode, 'slices' | 'status'>
@@ -77,6 +81,7 @@ export class ServerBots {
     if (this.#hasVisitor() && !this.#hasEnoughValidators()) {
       this.#visitedAt = this.#awake.read(Date.now())
       for (let number = 1; number <= MAX_SERVER_BOTS; number++) pool.addBot(botName(number))
+      if (pool.bots.length === 0) return SERVER_BUSY
     }
     return { ok: true, value: { running: pool.bots.length } }
   }

@@ -29,7 +29,7 @@ describe('ServerSimulatedNodes', () => {
     }
   })
 
-  const open = (keepsBots = true) =>
+  const open = (keepsBots = true, allowance = undefined) =>
     new ServerSimulatedNodes({
       node: {
         status: () => status,
@@ -37,6 +37,7 @@ describe('ServerSimulatedNodes', () => {
       },
       folder,
       keepsBots,
+      allowance,
       isSuspended: () => isSuspended,
       startThread: (_room, events) => {
         const thread = { ...events, posted: [], post: message => thread.posted.push(message), end: vi.fn() }
@@ -67,6 +68,25 @@ describe('ServerSimulatedNodes', () => {
     expect(pool.obstacle).toBe('no-recovery')
     status.room = ROOM
     expect(pool.obstacle).toBeNull()
+  })
+
+  it('starts no student or bot beyond its allowance, and gives back what has stopped', () => {
+    const shareOf = spare => ({
+      spare,
+      add(count) {
+        this.spare -= count
+      }
+    })
+    const allowance = { max: 32, nodes: shareOf(20), threads: shareOf(1) }
+    const pool = open(true, allowance)
+    expect(pool.capacity).toEqual({ max: 15, isServerBusy: true })
+    while (pool.add()) continue
+    pool.addBot('Bot 1')
+    expect([pool.keys.length, pool.bots.length, threads.length]).toEqual([15, 0, 1])
+    expect(allowance).toMatchObject({ nodes: { spare: 5 }, threads: { spare: 0 } })
+    vi.spyOn(console, 'error').mockImplementation(() => undefined)
+    threads[0].onCrash('out of memory')
+    expect(allowance).toMatchObject({ nodes: { spare: 20 }, threads: { spare: 1 } })
   })
 
   it('runs a thread only while it has students', () => {

@@ -34,6 +34,23 @@ const RECALL_INTERVAL_MS = 30_000
 const CLOSE_TIMEOUT_MS = 5000
 const CLOSE_POLL_MS = 100
 
+/** A part of something that the server shares among its rooms. */
+interface Share {
+  readonly spare: number
+  add(count: number): void
+}
+
+export interface StudentAllowance {
+  /** The room's own limit of simulated students. */
+  max: number
+  /** The running nodes, including bots and those that are leaving. */
+  nodes: Share
+  threads: Share
+}
+
+const UNLIMITED: Share = { spare: Infinity, add: () => undefined }
+const WHOLE_SERVER: StudentAllowance = { max: MAX_SIMULATED_STUDENTS, nodes: UNLIMITED, threads: UNLIMITED }
+
 export interface PoolInit {
   node: Pick<ServerNode, 'genesisBytes' | 'networkId' | 'slices' | 'status'>
   /** The folder for the databases of this room's simulated students. */
@@ -46,6 +63,7 @@ export interface PoolInit {
   isSuspended: () => boolean
   /** Whether the server runs bots. If not, a stored bot votes only until the room can do without it. */
   keepsBots: boolean
+  allowance?: StudentAllowance | undefined
   startThread: (room: StudentRoom, events: StudentThreadEvents) => StudentThread
   report: Reporter
 }
@@ -59,6 +77,9 @@ export class ServerSimulatedNodes implements SimulatedNodes {
   readonly #threads = new Set<StudentThread>()
   /** The bots that run or are about to, in order of starting. Those that are leaving are not included. */
   readonly #bots = new Set<Hex>()
+  readonly #allowance: StudentAllowance
+  /** What has been counted in the allowance. */
+  #counted = { nodes: 0, threads: 0 }
   readonly #storedBots: StoredBots
   readonly #departed: DepartedStudents
   readonly #timer: NodeJS.Timeout
@@ -70,6 +91,7 @@ export class ServerSimulatedNodes implements SimulatedNodes {
 
   constructor(init: PoolInit) {
     this.init = init
+    this.#allowance = init.allowance ?? WHOLE_SERVER
     const { height, quorum } = init.node.status()
     this.#storedBots = new StoredBots(init.folder, init.report)
     this.#departed = new DepartedStudents(init.folder, height)
@@ -84,6 +106,20 @@ export class ServerSimulatedNodes implements SimulatedNodes {
 
   get bots(): Hex[] {
     return [...this.#bots]
+  }
+
+  get capacity(): NonNullable<SimulatedNodes['capacity']> {
+    const { max } = this.#allowance
+    // Those who are leaving give their places back in a moment.
+    const affordable = this.#running.size - this.#bots.size + this.#spare
+    return { max: Math.min(max, affordable), isServerBusy: affordable < max }
+  }
+
+  /** How many more nodes can start now. */
+  get #spare(): number {
+    const { nodes, threads } = this.#allowance
+    const places = MAX_NODES_PER_THREAD * (this.#threads.size + threads.spare)
+    return Math.max(0, Math.min(nodes.spare, Math.min(MAX_NODES, places) - this.#running.size))
   }
 
   get failure(): string | null {
@@ -109,7 +145,7 @@ export class ServerSimulatedNodes implements SimulatedNodes {
   }
 
   add(): boolean {
-    if (this.#isClosed || this.#running.size >= MAX_NODES) return false
+    if (this.#isClosed || this.#spare === 0) return false
     const taken = new Set(this.#attending.values())
     let number = 1
     while (taken.has(nameOf(number))) number++
@@ -120,7 +156,7 @@ export class ServerSimulatedNodes implements SimulatedNodes {
 
   /** Starts the bot of this name, with its stored key if it has one, unless the pool is full or closed. */
   addBot(name: string): void {
-    if (this.#isClosed || this.#running.size >= MAX_NODES) return
+    if (this.#isClosed || this.#spare === 0) return
     const stored = this.#storedBots.keyOf(name)
     if (stored !== undefined) return this.#resumeBot(stored)
     const publicKey = this.#startFresh('practise', name)
@@ -156,6 +192,8 @@ export class ServerSimulatedNodes implements SimulatedNodes {
     while (Date.now() < deadline && (this.#running.size > 0 || this.#departedVoters().length > 0))
       await sleep(CLOSE_POLL_MS)
     await Promise.all([...this.#threads].map(thread => this.#endThread(thread)))
+    this.#running.clear()
+    this.#count()
   }
 
   #startFresh(kind: 'add' | 'practise', name: string): Hex {
@@ -177,7 +215,14 @@ export class ServerSimulatedNodes implements SimulatedNodes {
     const thread =
       [...this.#threads].find(open => this.#keysOn(open).length < MAX_NODES_PER_THREAD) ?? this.#openThread()
     this.#running.set(message.publicKey, thread)
+    this.#count()
     thread.post(message)
+  }
+
+  #count(): void {
+    const now = { nodes: this.#running.size, threads: this.#threads.size }
+    for (const kind of ['nodes', 'threads'] as const) this.#allowance[kind].add(now[kind] - this.#counted[kind])
+    this.#counted = now
   }
 
   #keysOn(thread: StudentThread): Hex[] {
@@ -198,6 +243,7 @@ export class ServerSimulatedNodes implements SimulatedNodes {
 
   #endThread(thread: StudentThread): Promise<unknown> {
     this.#threads.delete(thread)
+    this.#count()
     return thread.end()
   }
 
@@ -224,12 +270,14 @@ export class ServerSimulatedNodes implements SimulatedNodes {
     this.#attending.delete(publicKey)
     this.#bots.delete(publicKey)
     this.#running.delete(publicKey)
+    this.#count()
     this.#departed.add(publicKey, this.init.node.status().height)
   }
 
   #onCrash(thread: StudentThread, reason: string): void {
     this.#threads.delete(thread)
     for (const publicKey of this.#keysOn(thread)) this.#onStopped(publicKey)
+    this.#count()
     this.#fail(reason)
   }
 
@@ -253,7 +301,7 @@ export class ServerSimulatedNodes implements SimulatedNodes {
     return keys.filter(key => validators.some(({ publicKey }) => publicKey === key))
   }
 
-  /** Restarts the departed students that the room still counts as validators. */
+  /** Restarts the departed students that the room still counts as validators. It needs them even on a busy server. */
   #recall(): void {
     for (const publicKey of this.#departedVoters().slice(0, MAX_NODES - this.#running.size)) {
       this.#recalledAt = Date.now()

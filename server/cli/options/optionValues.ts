@@ -61,6 +61,13 @@ export const readForcedRestartDelay = (text: string | undefined): number | null 
 export const readSleepDelay = (text: string | undefined): number | null =>
   text ? readDelay(text, 'sleep-after', SLEEP_DELAY_S) : SLEEP_DELAY_S.default * 1000
 
+/** @returns bytes */
+export function readRoomDisk(text: string | undefined): number | undefined {
+  if (!text) return undefined
+  if (/^[1-9]\d{0,8}$/.test(text)) return Number(text) * 1_000_000
+  throw new StartError(`--room-disk is "${text}". Give a whole number of megabytes, for example --room-disk 20000.`)
+}
+
 function readDelay(text: string, flag: string, { min, max }: { min: number; max: number }): number | null {
   if (text === 'off') return null
   const seconds = Number(text)

@@ -24,6 +24,7 @@ import {
   readPort,
   readRecovery,
   readRole,
+  readRoomDisk,
   readSleepDelay,
   readTransfer
 } from './optionValues.ts'
@@ -55,6 +56,7 @@ export function readOptions(
     printsOperatorUrl: flags['operator-url'],
     visitorsMakeRooms: flags['visitor-rooms'] ?? false,
     sleepAfterMs: readSleepDelay(flags['sleep-after']),
+    roomDiskBytes: readRoomDisk(flags['room-disk']),
     allowedHosts: readAllowedHosts(flags['allow-host']),
     appFiles: flags.app === undefined ? undefined : splitPaths(flags.app),
     iceServers: readIceServers(flags['ice-server'], env),

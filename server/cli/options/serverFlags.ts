@@ -2,6 +2,7 @@
 import { formatFlags, HELP_FLAG } from './flags.ts'
 import type { FlagTable } from './flags.ts'
 import { LOG_FLAG } from './logOption.ts'
+import { DEFAULT_ROOM_BYTES } from '../../rooms/limits.ts'
 import { COMMITTEE_SEATS, LEAK_HEIGHTS, SLEEP_DELAY_S } from './optionValues.ts'
 
 /** The default data folder when the server runs from a source checkout. */
@@ -29,6 +30,11 @@ export const SERVER_FLAGS = {
     value: '<seconds|off>',
     env: 'QUORUMBLE_SLEEP_AFTER',
     help: `stop a room that nobody has used for this long, until someone comes (default: ${SLEEP_DELAY_S.default})`
+  },
+  'room-disk': {
+    value: '<MB>',
+    env: 'QUORUMBLE_ROOM_DISK',
+    help: `stop a room when it has grown to this size (default: ${DEFAULT_ROOM_BYTES / 1_000_000}); the main room has no limit`
   },
   'allow-host': {
     value: '<name,...>',

@@ -24,6 +24,7 @@ const VALUES: Record<string, string> = {
   QUORUMBLE_PUBLIC_URL: 'https://school.example/class/',
   QUORUMBLE_VISITOR_ROOMS: '1',
   QUORUMBLE_SLEEP_AFTER: '60',
+  QUORUMBLE_ROOM_DISK: '20000',
   QUORUMBLE_ALLOW_HOST: 'a.example,b.example',
   QUORUMBLE_ICE_SERVER: 'stun:turn.example:3478',
   QUORUMBLE_DATA: '~/my room',

@@ -22,6 +22,8 @@ export const MAX_SIMULATED_STUDENTS = 32
 export interface SimulatedNodes extends Pick<SimulationView, 'failure' | 'obstacle'> {
   /** The students who have been added and not dismissed, oldest first. */
   readonly keys: readonly Hex[]
+  /** The most students that the host can run now, and whether its other rooms are why. If omitted, it has no limit of its own. */
+  readonly capacity?: { max: number; isServerBusy: boolean }
   /** Whether the students behave like bots, including those who join later. */
   isSociable: boolean
   /** Starts a student with a new key. Returns false if too many dismissed nodes are still running. */
@@ -57,10 +59,12 @@ export class SimulatedClass {
   view({ roster }: ClassState): SimulationView {
     const pool = this.pool()
     if (pool === null) return { count: 0, max: 0, obstacle: 'no-server', failure: null }
-    const { failure, isSociable, keys, obstacle } = pool
+    const { capacity, failure, isSociable, keys, obstacle } = pool
     const people = roster.attending.filter(key => !roster.members.get(key)!.isSimulated)
-    const max = obstacle === null ? Math.max(0, Math.min(MAX_SIMULATED_STUDENTS, MAX_STUDENTS - people.length)) : 0
-    return { count: keys.length, max, obstacle, failure, isSociable }
+    const places = obstacle === null ? Math.max(0, Math.min(MAX_SIMULATED_STUDENTS, MAX_STUDENTS - people.length)) : 0
+    const max = Math.min(places, capacity?.max ?? Infinity)
+    const isServerBusy = capacity?.isServerBusy === true && max < places
+    return { count: keys.length, max, obstacle, failure, isSociable, ...(isServerBusy && { isServerBusy }) }
   }
 
   /** Executes a teacher's command, or returns null if it does not concern simulated students. */

@@ -5,7 +5,7 @@ import type { ServerAnswer, ServerProbe } from '#node/ports'
 import { MAX_RELAYS, ROOM_PROBE_TIMEOUT_MS, SERVER_PROBE_TIMEOUT_MS } from './limits.ts'
 
 /** Of several servers' answers, the first in this order counts. */
-const ANSWER_PRIORITY: readonly ServerAnswer[] = ['same-room', 'other-room', 'silent', 'unreachable']
+const ANSWER_PRIORITY: readonly ServerAnswer[] = ['same-room', 'full', 'other-room', 'silent', 'unreachable']
 
 /** @param relays the multiaddrs of the room's relays, which share their ports with the servers' APIs */
 export function createServerProbe(relays: readonly string[], networkId: string): ServerProbe {
@@ -30,9 +30,10 @@ export function createServerProbe(relays: readonly string[], networkId: string):
 
 async function askForRoom(url: URL, networkId: string, signal: AbortSignal): Promise<ServerAnswer> {
   try {
-    const answer = (await (await fetch(url, { signal })).json()) as { networkId?: unknown }
+    const answer = (await (await fetch(url, { signal })).json()) as { networkId?: unknown; refusal?: unknown }
     if (typeof answer.networkId !== 'string') return 'unreachable'
-    return answer.networkId === networkId ? 'same-room' : 'other-room'
+    if (answer.networkId !== networkId) return 'other-room'
+    return answer.refusal === undefined ? 'same-room' : 'full'
   } catch {
     return signal.aborted ? 'silent' : 'unreachable'
   }

@@ -197,7 +197,8 @@ const Simulation = objectOf<SimulationView>({
     })
   ),
   failure: v.nullable(Text),
-  isSociable: Flag
+  isSociable: Flag,
+  isServerBusy: Flag
 })
 
 const Committee = objectOf<Class.ClassCommittee>({

@@ -3,8 +3,10 @@
 export interface SimulationView {
   /** The number of simulated students, including those who are still starting. */
   count: number
-  /** The largest `count` that the teacher can ask for, given the free places in the class. */
+  /** The largest `count` that the teacher can ask for, given the free places in the class and on its server. */
   max: number
+  /** Set while `max` is lower because the server's other rooms run simulated students too. */
+  isServerBusy?: boolean
   /**
    * Why this class cannot have simulated students, or null if it can:
    * - `no-server`: a browser tab hosts the class.

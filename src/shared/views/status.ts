@@ -144,7 +144,7 @@ export interface Status {
  * - `websocket-blocked`: the server answers over HTTP, but no WebSocket to it works.
  * - `server-silent`: requests get no answer in time.
  * - `server-unreachable`: requests fail, or something other than the server answers them.
- * - `server-full`: the server accepts no more followers.
+ * - `server-full`: the server accepts no more nodes in this room, or has no disk space for it.
  */
 export interface ConnectionView {
   state:

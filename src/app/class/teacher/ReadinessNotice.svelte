@@ -38,7 +38,7 @@
     {:else if board.simulated.obstacle !== null}
       <p class="small">{simulatedText.obstacles[board.simulated.obstacle]}</p>
     {:else if count + needed > board.simulated.max}
-      <p class="small">{simulatedText.full(board.simulated.max)}</p>
+      <p class="small">{simulatedText.full(board.simulated)}</p>
     {:else}
       <p>
         <button class="button" type="button" onclick={() => sendCommand({ kind: 'simulate', count: count + needed })}>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte'
   import type { ClassBoard } from '#shared/classroom/classroom'
   import type { SimulationView } from '#shared/classroom/simulatedStudents'
   import { simulatedText as text } from '#app/i18n/class/simulatedStudents'
@@ -12,7 +13,7 @@
   const { count, max, obstacle, failure, isSociable } = $derived(simulated)
   const isLocked = $derived(board.experiment !== null || board.isOver)
   const isFull = $derived(count >= max)
-  let extra = $state(5)
+  let extra = $state(untrack(() => Math.min(5, max) || 1))
 
   function add(event: SubmitEvent) {
     event.preventDefault()
@@ -60,7 +61,7 @@
         <p class="small muted">{board.isOver ? text.over : text.busy}</p>
       {:else}
         {#if count > 0}<SimulatedProgress {board} />{/if}
-        {#if isFull}<p class="small muted">{text.full(max)}</p>{/if}
+        {#if isFull || extra > max - count}<p class="small muted">{text.full(simulated)}</p>{/if}
       {/if}
     </div>
     {#if failure !== null}<p class="small error" role="alert">{text.failed(failure)}</p>{/if}

@@ -35,6 +35,17 @@ export const linkProblemText = {
     forTeacher:
       'Ask the network’s administrator to allow long-lived WebSockets to this server. In a reverse proxy, raise the timeouts.'
   },
+  'room-full': {
+    result: 'room full',
+    cause: 'The server has no place for another device in this room.',
+    remedy: 'Close any other tabs of this room. This device joins when another leaves.'
+  },
+  'no-space': {
+    result: 'no disk space',
+    cause: 'The room has stopped, because the server has no more disk space for it. Nothing is lost.',
+    remedy: 'Tell the room’s owner.',
+    forTeacher: 'Ask the server’s operator for more space, or download the room and start another.'
+  },
   portal: {
     result: 'blocked by a sign-in page',
     cause: 'The network answers with its own sign-in or filter page, so the live connection (WebSocket) is blocked.',

@@ -28,7 +28,10 @@ export const simulatedText = {
   voting: (count: number) => `${students(count)} ${count === 1 ? 'votes' : 'vote'}.`,
   busy: 'You can add or remove them when the experiment has ended.',
   over: 'They leave when the class ends.',
-  full: (max: number) => `This class has places for ${students(max)}.`,
+  full: ({ max, isServerBusy }: { max: number; isServerBusy?: boolean }) =>
+    isServerBusy === true
+      ? `The server is busy with other rooms, so this class can have ${students(max)} for now.`
+      : `This class has places for ${students(max)}.`,
   failed: (reason: string) => `A simulated student stopped (${reason.replace(/\.$/, '')}). Try adding it again.`,
   volunteer: 'Let a simulated student volunteer',
   obstacles

@@ -1,13 +1,20 @@
 /** Explains why a node cannot reach its relay, by comparing a WebSocket with a plain request. */
 import type { WebSocketBlock } from '#shared/classroom/classroom'
-import { probePage, type PageOutcome, type PageProbe } from './probePage.ts'
+import { probePage, type PageOutcome, type PageProbe, type RoomRefusal } from './probePage.ts'
 import { probeWebSocket, webSocketUrlOf, type WebSocketOutcome } from './probeWebSocket.ts'
 
 /**
  * `relay-silent` concerns a relay on another host than the page. The page may not send requests
  * there, so it cannot tell a stopped server from a blocked WebSocket.
  */
-export type LinkProblem = WebSocketBlock | 'portal' | 'server-down' | 'unreachable' | 'insecure' | 'relay-silent'
+export type LinkProblem =
+  | WebSocketBlock
+  | RoomRefusal
+  | 'portal'
+  | 'server-down'
+  | 'unreachable'
+  | 'insecure'
+  | 'relay-silent'
 
 export interface LinkDiagnosis {
   /** Null if the WebSocket works. */
@@ -57,8 +64,9 @@ export async function diagnoseServerLink(relays: readonly string[], base: string
   const own = probes.find(({ host }) => host === new URL(base).host)
   const probe = probes.find(({ outcome }) => outcome === 'open') ?? own ?? probes[0]
   if (probe === undefined) return null
-  const page = probe === own && probe.outcome !== 'open' ? (await askPage()).outcome : null
+  const page = probe === own && probe.outcome !== 'open' ? await askPage() : null
   const { outcome, host, elapsedMs, roundTripMs } = probe
   const isSlow = roundTripMs !== null && roundTripMs >= SLOW_ROUND_TRIP_MS
-  return { problem: problemOf(outcome, page), host, elapsedMs, ...(isSlow && { slowRoundTripMs: roundTripMs }) }
+  const problem = page?.refusal ?? problemOf(outcome, page?.outcome ?? null)
+  return { problem, host, elapsedMs, ...(isSlow && { slowRoundTripMs: roundTripMs }) }
 }

@@ -9,8 +9,12 @@
  */
 export type PageOutcome = 'server' | 'static' | 'server-down' | 'portal' | 'unreachable'
 
+/** Why a server refuses further WebSockets to a room. */
+export type RoomRefusal = 'room-full' | 'no-space'
+
 export interface PageProbe {
   outcome: PageOutcome
+  refusal?: RoomRefusal
   elapsedMs: number
   /** This device's clock minus the host's, accurate to seconds, or null if it is not known. */
   clockAheadMs: number | null
@@ -44,7 +48,8 @@ export async function probePage(base: string, hasServer: boolean): Promise<PageP
     const elapsedMs = elapsed()
     const clockAheadMs = clockAheadOf(response)
     const outcome = await classify(response, base, hasServer)
-    return { outcome, elapsedMs, clockAheadMs: outcome === 'portal' ? null : clockAheadMs }
+    const refusal = outcome === 'server' ? await refusalIn(response) : null
+    return { outcome, elapsedMs, clockAheadMs: outcome === 'portal' ? null : clockAheadMs, ...(refusal && { refusal }) }
   } catch {
     return { outcome: 'unreachable', elapsedMs: elapsed(), clockAheadMs: null }
   }
@@ -58,6 +63,13 @@ async function classify(bootstrap: Response, base: string, hasServer: boolean): 
   // A static host may answer an unknown path with anything, so ask for a file that it must have.
   const page = await request(new URL('?check', base))
   return (await page.text()).includes(PAGE_MARKER) ? 'static' : 'portal'
+}
+
+async function refusalIn(bootstrap: Response): Promise<RoomRefusal | null> {
+  const answer = (await bootstrap.json().catch(() => null)) as { refusal?: { code?: unknown } } | null
+  const code = answer?.refusal?.code
+  if (code === undefined) return null
+  return code === 'room-full' ? code : 'no-space'
 }
 
 function clockAheadOf({ headers }: Response): number | null {

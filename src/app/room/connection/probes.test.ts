@@ -33,6 +33,15 @@ describe('probePage', () => {
     expect((await probePage((await serve(listener)).base, hasServer)).outcome).toBe(outcome)
   })
 
+  it.each([
+    ['room-full', 'room-full'],
+    ['room-too-large', 'no-space'],
+    ['disk-low', 'no-space']
+  ])('reads the server’s refusal %s as %s', async (code, refusal) => {
+    const { base } = await serve(answer(200, JSON_TYPE, JSON.stringify({ refusal: { code } })))
+    expect(await probePage(base, true)).toMatchObject({ outcome: 'server', refusal })
+  })
+
   it('reports a host that has stopped as unreachable', async () => {
     const { base, stop } = await serve(answer(200))
     stop()

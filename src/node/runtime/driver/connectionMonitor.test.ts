@@ -46,6 +46,7 @@ const server = () => ({ publicKey: 'aa', light: false, failures: 0 })
 
 it.each([
   ['same-room', 'websocket-blocked'],
+  ['full', 'server-full'],
   ['other-room', 'room-replaced'],
   ['silent', 'server-silent'],
   ['unreachable', 'server-unreachable']

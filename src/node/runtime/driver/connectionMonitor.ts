@@ -35,11 +35,12 @@ const MESSAGES: Record<State, string> = {
     'The server does not answer. It may be asleep or overloaded, or the network may be dropping packets. The node keeps trying.',
   'server-unreachable':
     'No server is reachable. Check that it is running and that this device is on its network. The node keeps trying.',
-  'server-full': 'The server is full. The node will join when another leaves.',
+  'server-full': 'The server is full. The node will join when another leaves, or when the room has disk space again.',
   stopped: 'The node has stopped.'
 }
 
 const STATE_OF_ANSWER = {
+  full: 'server-full',
   'other-room': 'room-replaced',
   silent: 'server-silent',
   unreachable: 'server-unreachable'
