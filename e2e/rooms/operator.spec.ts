@@ -1,5 +1,5 @@
 /** Tests the operator's screen. */
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
@@ -10,7 +10,7 @@ import { FINAL_MS, press } from '../support/classroom.ts'
 import { openPage } from '../support/page.ts'
 import { operatorUrlOf, shownValue, submitRoomForm } from '../support/roomScreens.ts'
 import type { RoomLinks } from '../support/roomScreens.ts'
-import { FAST_INTERVAL_MS, startServer, type RunningServer } from '../support/server.ts'
+import { startServer, type RunningServer } from '../support/server.ts'
 import { waitFor } from '../support/wait.ts'
 
 const rowOf = (operator: Page, title: string) => operator.getByRole('row', { name: title })
@@ -30,7 +30,7 @@ async function makeRoom(operator: Page, title: string): Promise<RoomLinks> {
 
 describe('the operator’s screen', () => {
   let server: RunningServer
-  beforeAll(async () => (server = await startServer({ intervalMs: FAST_INTERVAL_MS })))
+  beforeAll(async () => (server = await startServer()))
   afterAll(() => server?.stop())
   const openOperator = async () => visitAlone(await operatorUrlOf(server))
 
@@ -162,8 +162,9 @@ it('shows a damaged room’s problem, and lets the operator or the owner choose 
   const { Broken: broken, Fresh: fresh, Owned: owned, Restart: restart } = rooms
   await first.kill('SIGTERM')
   await writeFile(join(folderOf(first, broken!), 'room.json'), '{')
-  await using _second = await startServer({ port: first.port, dataDir: first.dataDir, ...on('second') })
-  for (const room of [restart!, fresh!, owned!]) await statusOf(room)
+  const copy = join(machines, 'copy')
+  await cp(first.dataDir, copy, { recursive: true })
+  await using _second = await startServer({ port: first.port, dataDir: copy, ...on('second') })
   await rowOf(operator, 'broken-').getByText('Damaged', { exact: true }).waitFor()
   expect(await rowOf(operator, 'broken-').innerText()).toContain('room.json')
 

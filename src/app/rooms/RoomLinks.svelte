@@ -3,6 +3,7 @@
   import { linkText as text } from '../i18n/rooms/roomsPage.ts'
   import QrCode from '../ui/QrCode.svelte'
   import CopyField from './CopyField.svelte'
+  import { isOnThisComputer } from './pageAddress.ts'
 
   interface Props {
     roomUrl: string
@@ -12,8 +13,7 @@
   }
   /** An owner's two links. */
   let { roomUrl, secret, isOnTeachersScreen = false }: Props = $props()
-  const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/
-  const isLocal = $derived(LOOPBACK.test(new URL(roomUrl).hostname))
+  const isLocal = $derived(isOnThisComputer(new URL(roomUrl)))
 </script>
 
 <CopyField label={text.keep} value={ownerUrl(roomUrl, secret)} isConcealed={isOnTeachersScreen}>

@@ -13,6 +13,7 @@ export const makeRoomText = {
   backToTeacher: 'Back to the teacher’s screen',
 
   offer: 'Get a room of your own on this server, with nothing to install.',
+  replacesSteps: 'That replaces steps 1 and 2 below.',
   needsLink: 'To get a room of your own on this server, ask the person who runs it for a maker’s link.',
   makingAs: {
     operator: 'You are making this room as the server’s operator.',
@@ -23,7 +24,7 @@ export const makeRoomText = {
   forget: 'Forget the link',
 
   title: 'Title',
-  titleExample: 'Distributed Systems, spring',
+  titleExample: 'For example, Distributed Systems',
   titleHint: 'Your students see it, and it becomes a part of the room’s address.',
   noTitle: 'Give the room a title, such as the name of your course.',
   options: 'More options',
@@ -41,15 +42,15 @@ export const makeRoomText = {
   lifetime: (days: number) =>
     `The server deletes this room ${plural(days, 'day')} after you make it, with its results.`,
   limits: ({ maxBytes, maxDevices, maxSimulatedStudents }: RoomTerms) =>
-    `It takes up to ${plural(maxDevices, 'device')} at once, ${plural(maxSimulatedStudents, 'simulated student')} and ${byteSize(maxBytes)} of data.`,
-  stays: 'The room stays until you or the server’s operator delete it.',
+    `Its limits are ${plural(maxDevices, 'device')} at once, ${plural(maxSimulatedStudents, 'simulated student')} and ${byteSize(maxBytes)} of data.`,
+  stays: 'The room stays until you or the server’s operator deletes it.',
   recentBlocksOnly: 'It keeps only its recent blocks.',
   roomsLeft: (count: number) => `You can make ${plural(count, 'more room')}.`,
 
   made: {
     heading: (title: string) => `“${isolate(title)}” is ready`,
     teach: 'Open the teacher’s screen',
-    remembered: 'This browser also keeps the link, under “Your rooms”.',
-    notRemembered: 'This browser cannot store the link, so copy it before you close this tab.'
+    remembered: 'This browser also remembers your key, and lists the room under “Your rooms”.',
+    notRemembered: 'This browser cannot remember the room, so copy the link to keep before you close this tab.'
   }
 }

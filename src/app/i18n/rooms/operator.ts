@@ -38,7 +38,7 @@ export const operatorText = {
   columns: ['Room', 'State', 'People', 'Size', 'Last use'],
   onlyMain: 'The server has only its main room so far. Make a room, or give a colleague a maker’s link.',
   noMatch: 'No room matches. Try a part of its title.',
-  shown: (count: number, of: number) => `${count} of ${plural(of, 'room')}`,
+  shown: (count: number, of: number) => (count === of ? plural(of, 'room') : `${count} of ${plural(of, 'room')}`),
   more: 'Show more',
   manage: 'Manage',
   manageOf: (title: string) => `Manage ${title}`,
@@ -106,6 +106,8 @@ export const operatorText = {
   makerLinks: {
     heading: 'Makers’ links',
     about: 'A colleague who has such a link can make rooms, but cannot see or manage anyone else’s.',
+    localOnly:
+      'These links work only on this computer. To get links for others, open this screen at the server’s public address.',
     label: 'Who is the link for?',
     add: 'Add a link',
     adding: 'Adding…',

@@ -5,7 +5,12 @@
   import RevokedLink from './RevokedLink.svelte'
   import { askPermission, forgetMakerLink } from './roomMaker.ts'
 
+  interface Props {
+    /** Whether the steps for running a server of one's own follow. */
+    precedesSteps?: boolean
+  }
   /** Offers to make a room if this browser may, and otherwise says how to get a link. It needs the page's own server. */
+  let { precedesSteps = false }: Props = $props()
   const server = pageServer()
   let asking = $state.raw(askPermission(server))
 
@@ -22,7 +27,7 @@
     {#if maker !== null}
       <p class="flow">
         <a class="button primary" href="{server.pathname}{ROOMS_HREFS.new}">{text.heading}</a>
-        <span class="muted">{text.offer}</span>
+        <span class="muted">{text.offer} {precedesSteps ? text.replacesSteps : ''}</span>
       </p>
     {:else if !hasRevokedLink}
       <p class="muted">{text.needsLink}</p>

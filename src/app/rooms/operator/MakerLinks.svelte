@@ -5,6 +5,7 @@
   import { operatorText } from '#app/i18n/rooms/operator'
   import Confirmation from '#app/ui/Confirmation.svelte'
   import CopyField from '../CopyField.svelte'
+  import { isOnThisComputer } from '../pageAddress.ts'
   import { PendingRequest } from '../pendingRequest.svelte.ts'
   import RequestStatus from '../RequestStatus.svelte'
   import type { ServerWatch } from './serverWatch.svelte.ts'
@@ -48,6 +49,7 @@
   {#if links.length === 0}
     <p class="small muted">{text.none}</p>
   {:else}
+    {#if isOnThisComputer(watch.server)}<p class="small caution">{text.localOnly}</p>{/if}
     <ul class="stack wide">
       {#each newestFirst as link (link.id)}
         <li class="stack">

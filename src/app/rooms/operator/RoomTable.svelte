@@ -48,7 +48,9 @@
           <tr>
             <th scope="row">
               <bdi class="below">{titleOf(room)}</bdi>
-              <a class="small" href={path} target="_blank" translate="no">{path}</a>
+              <a class="small" href={path} target="_blank" translate="no">
+                {room.name === null ? server.host + path : path}
+              </a>
               {#if room.problem !== null}<span class="problem small error below">{room.problem}</span>{/if}
             </th>
             <td class={['state', room.state, { flagged: needsAttention(room) }]}>{text.states[stateOf(room)]}</td>
@@ -84,7 +86,7 @@
 <style>
   .controls {
     display: grid;
-    grid-template-columns: minmax(0, 24rem) minmax(7.5rem, 10rem);
+    grid-template-columns: minmax(0, 24rem) 7.5rem;
     gap: var(--gap-3);
   }
   label {

@@ -18,7 +18,7 @@
     <h1 tabindex="-1">{text.heading}</h1>
     <p class="lead">{text.lead}</p>
     {#if declaredServer().kind === 'own'}
-      <div class="offer stack"><MakeRoomOffer /></div>
+      <div class="offer stack"><MakeRoomOffer precedesSteps /></div>
     {/if}
   </header>
   <section class="card stack wide" aria-labelledby="teach-steps">
