@@ -2,23 +2,18 @@
 import { existsSync } from 'node:fs'
 import { realpath, stat } from 'node:fs/promises'
 import { dirname, resolve, sep } from 'node:path'
-import { decodeGenesis } from '#core/chain/genesis'
-import { derivePassphraseKey } from '#core/crypto/seal'
-import { networkIdOf } from '#core/crypto/signing'
-import type { NodeStore, Stored } from '#node/ports'
-import { exportNode, MAX_NODE_FILE_BYTES } from '#node/runtime/storage/nodeFile'
-import type { KeyChoice } from '#node/runtime/storage/nodeFile'
+import type { NodeStore } from '#node/ports'
 import { writePrivateFile } from '#platform/server/atomicFile'
 import { isNoSpace } from '#platform/server/diskSpace'
 import { ignoreFileInGit } from '#platform/server/gitIgnore'
-import { sealRandom } from '../data/serverKey.ts'
+import { sealingKey } from '../data/passphraseKeys.ts'
 import type { ServerOptions, Transfer } from '../serverOptions.ts'
 import { StartError } from '../startError.ts'
-import { framed, isNodeFile } from './backupFile.ts'
-import { describeCompanionFiles, encodeCompanionFiles, readCompanionFiles } from './companionFiles.ts'
-import type { CompanionFiles } from './companionFiles.ts'
-import { historyPages, HistoryWalk } from './history.ts'
-import { sealFrame } from './sealedFrame.ts'
+import { backupBytes, cutBackup, withKeyUnder } from './backupCut.ts'
+import { isNodeFile } from './backupFile.ts'
+import { describeCompanionFiles, readCompanionFiles } from './companionFiles.ts'
+import { historyPages } from './history.ts'
+import type { HistoryWalk } from './history.ts'
 import { closedHeightsNote, historyNote, progressPrinter } from './summary.ts'
 
 type ExportCommand = Extract<Transfer, { kind: 'export' }>
@@ -41,14 +36,14 @@ export async function exportTo(
   { dataDirectory, passphrase }: Pick<ServerOptions, 'dataDirectory' | 'passphrase'>
 ): Promise<string> {
   const { file, omitsHistory, withKey } = command
-  const choice = keyChoice(withKey, passphrase)
-  const node = await exportNode(store, choice)
-  if (!node.ok) throw new StartError(node.detail)
-  if (node.value.length > MAX_NODE_FILE_BYTES) throw tooLarge("The room's state is")
-  const walk = walkFromSnapshot((await store.load())!)
+  const passphraseKey = withKey && passphrase !== null ? await sealingKey(passphrase) : null
+  const choice = withKey ? withKeyUnder(passphraseKey) : ({ kind: 'none' } as const)
+  const { finalHeight, node, walk } = await cutBackup(store, choice)
   const isBackup = !omitsHistory && walk !== null
   const companions = isBackup && withKey ? readCompanionFiles(dataDirectory) : []
-  const contents = isBackup ? backupOf(node.value, companions, choice, store, walk) : [node.value]
+  const contents = isBackup
+    ? backupBytes(node, companions, choice, pagesWithProgress(store, walk, finalHeight))
+    : [node]
   const size = await writeBackup(file, contents)
   if (withKey && (await stat(file)).isFile()) await ignoreFileInGit(await realpath(file))
   const blocksNote =
@@ -65,46 +60,13 @@ export async function exportTo(
   return `Exported the node to ${file} (${size} bytes), ${keyNote}. ${blocksNote}${companionNote}${closedNote}`
 }
 
-const tooLarge = (subject: string): StartError =>
-  new StartError(
-    `${subject} larger than the ${MAX_NODE_FILE_BYTES / 1024 / 1024} MiB that an import accepts. Copy the data folder instead.`
-  )
-
-function keyChoice(withKey: boolean, passphrase: string | null): KeyChoice {
-  if (!withKey) return { kind: 'none' }
-  if (passphrase === null) return { kind: 'plain' }
-  const random = sealRandom()
-  return { kind: 'sealed', passphraseKey: derivePassphraseKey(passphrase, random), random }
-}
-
-/** @returns null if this version cannot read the genesis */
-function walkFromSnapshot({ blocks, genesis, snapshot }: Stored): HistoryWalk | null {
-  const decoded = decodeGenesis(genesis)
-  if (!decoded.ok) return null
-  const first = blocks.find(({ hash }) => hash === snapshot?.hash)
-  return new HistoryWalk(networkIdOf(decoded.value), first)
-}
-
-/** Version 2 has no frame for other files, version 3 a readable one, and version 4 an encrypted one. */
-function backupOf(
-  node: Uint8Array,
-  companions: CompanionFiles,
-  choice: KeyChoice,
+async function* pagesWithProgress(
   store: NodeStore,
-  walk: HistoryWalk
-): AsyncIterable<Uint8Array> {
-  if (companions.length === 0) return framed(backupFrames([node], store, walk), 2)
-  const isSealed = choice.kind === 'sealed'
-  const readable = encodeCompanionFiles(companions)
-  const frame = isSealed ? sealFrame(readable, choice.passphraseKey, node) : readable
-  if (frame.length > MAX_NODE_FILE_BYTES) throw tooLarge('The applications and the classes are')
-  return framed(backupFrames([node, frame], store, walk), isSealed ? 4 : 3)
-}
-
-async function* backupFrames(first: Uint8Array[], store: NodeStore, walk: HistoryWalk): AsyncGenerator<Uint8Array> {
+  walk: HistoryWalk,
+  finalHeight: number
+): AsyncGenerator<Uint8Array> {
   const showProgress = progressPrinter('Exporting', walk)
-  yield* first
-  for await (const page of historyPages(store, walk)) {
+  for await (const page of historyPages(store, walk, finalHeight)) {
     yield page
     showProgress()
   }

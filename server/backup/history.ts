@@ -79,8 +79,17 @@ export class HistoryWalk {
   }
 }
 
-/** Yields the store's history as encoded pages. */
-export async function* historyPages(store: NodeStore, walk: HistoryWalk): AsyncGenerator<Uint8Array> {
+export type HistorySource = Pick<NodeStore, 'history' | 'stateHeaders'>
+
+/**
+ * Yields the store's history as encoded pages.
+ * @param finalHeight that of the backup, which a running node may have passed
+ */
+export async function* historyPages(
+  store: HistorySource,
+  walk: HistoryWalk,
+  finalHeight: number
+): AsyncGenerator<Uint8Array> {
   for (let below = walk.lowestHeight; below > 1;) {
     const stored = await store.history(below)
     if (stored.blocks.length === 0) break
@@ -93,7 +102,7 @@ export async function* historyPages(store: NodeStore, walk: HistoryWalk): AsyncG
     yield encode(Page, { blocks: blocks.map(({ bytes }) => bytes), certificates, stateHeaders: [] })
   }
   for (let from = 0; ;) {
-    const stateHeaders = await store.stateHeaders(from, MAX_READ_BLOCKS)
+    const stateHeaders = (await store.stateHeaders(from, MAX_READ_BLOCKS)).filter(({ height }) => height <= finalHeight)
     if (stateHeaders.length === 0) return
     from = stateHeaders.at(-1)!.height + 1
     yield encode(Page, { blocks: [], certificates: [], stateHeaders })

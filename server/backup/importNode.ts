@@ -17,7 +17,8 @@ import { createNodeFastVerifier } from '#platform/crypto/nodeFast'
 import { describeWriteFailure, PRIVATE_MODE, writeNewFile } from '#platform/server/atomicFile'
 import { markAsRestored } from '../data/restore/originMark.ts'
 import { RESTORED_NOTE } from '../data/restore/restoreGuard.ts'
-import { joiningServerIdentity, sealRandom } from '../data/serverKey.ts'
+import { sealingKey, sealRandom } from '../data/passphraseKeys.ts'
+import { joiningServerIdentity } from '../data/serverKey.ts'
 import { beginImport, endImport } from '../data/unfinishedImport.ts'
 import type { ServerOptions } from '../serverOptions.ts'
 import { StartError } from '../startError.ts'
@@ -157,8 +158,12 @@ export async function importInto(
     if (isRestore) await markAsRestored(dataDirectory, 'imported')
     await store.init(contents.genesis)
     const batch = await keepingHistory(store, contents.batch)
-    const identity = await storeNodeContents(store, { ...contents, batch }, joiningServerIdentity, key =>
-      sealed || contents.passphraseKey !== null ? sealKey(key, passphrase!, sealRandom()) : null
+    const passphraseKey = sealed || contents.passphraseKey !== null ? await sealingKey(passphrase!) : null
+    const identity = await storeNodeContents(
+      store,
+      { ...contents, batch },
+      joiningServerIdentity,
+      key => passphraseKey && sealKey(key, passphraseKey, sealRandom())
     )
     const walk = await walkHistory(verified, 'Importing', page => store.commit(page))
     const companionNote = await restoreCompanionFiles(verified.companions, dataDirectory)

@@ -25,12 +25,19 @@ export async function openStore(options: RoomOptions, report: Reporter, isImport
   const directory = storeDirectory(options.dataDirectory)
   try {
     if (!options.newNetwork && !isImport) await refuseLostDatabase(options.dataDirectory, directory, 'mark-')
-    return await openLevelStore(
-      directory,
-      watermarksInFolder(join(options.dataDirectory, WATERMARKS_FOLDER), watermarkFileName)
-    )
+    return await openStoreIn(options.dataDirectory)
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
     throw error.code === 'damaged' ? new DamageError(`${error.message} ${START_AFRESH}`) : new StartError(error.message)
   }
 }
+
+/**
+ * Opens the store as it is, and creates one if there is none.
+ * @throws StoreError
+ */
+export const openStoreIn = (dataDirectory: string): Promise<NodeStore> =>
+  openLevelStore(
+    storeDirectory(dataDirectory),
+    watermarksInFolder(join(dataDirectory, WATERMARKS_FOLDER), watermarkFileName)
+  )

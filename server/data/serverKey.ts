@@ -3,12 +3,13 @@
  * later start then requires that passphrase.
  */
 import { getRandomValues, randomInt } from 'node:crypto'
-import { checkPassphrase, SEAL_RANDOM_BYTES } from '#core/crypto/seal'
-import { changePassphrase, sealKey, unlockStore } from '#node/storage/keyLock'
+import { checkPassphrase } from '#core/crypto/seal'
+import { sealKey, unlockStore } from '#node/storage/keyLock'
 import type { Identity, NodeStore } from '#node/ports'
-import { StartError } from '../startError.ts'
+import { PassphraseError, StartError } from '../startError.ts'
 import type { RoomOptions } from '../serverOptions.ts'
 import type { Reporter } from '../reporter.ts'
+import { openingKey, sealingKey, sealRandom } from './passphraseKeys.ts'
 
 /** The name of the agent of a server that creates a room. */
 const SERVER_NAME = 'Lighthouse'
@@ -33,7 +34,7 @@ export const joiningServerIdentity = (): Identity => ({
 export const identityFactory = ({ join = null }: Partial<Pick<RoomOptions, 'join'>>): (() => Identity) =>
   join === null ? freshServerIdentity : joiningServerIdentity
 
-type KeyOptions = Pick<RoomOptions, 'dataDirectory' | 'legacyPassphrases' | 'passphrase'>
+export type KeyOptions = Pick<RoomOptions, 'dataDirectory' | 'legacyPassphrases' | 'passphrase'>
 
 /**
  * Unlocks the key without changing how it is stored.
@@ -52,10 +53,14 @@ async function unlockWithAnyPassphrase(
   store: NodeStore,
   { dataDirectory, legacyPassphrases = [], passphrase }: KeyOptions
 ): Promise<string | null> {
-  const opened = await unlockStore(store, passphrase)
-  if (opened.ok) return opened.value === null ? null : passphrase
-  for (const other of legacyPassphrases) if ((await unlockStore(store, other)).ok) return other
-  throw new StartError(
+  const key = await store.sealedKey()
+  if (key === null) return null
+  const unlock = async (each: string | null) =>
+    unlockStore(store, each === null ? null : await openingKey(each, key.sealed))
+  const opened = await unlock(passphrase)
+  if (opened.ok) return passphrase
+  for (const other of legacyPassphrases) if ((await unlock(other)).ok) return other
+  throw new PassphraseError(
     opened.code === 'needs-passphrase'
       ? `${opened.detail} Set QUORUMBLE_PASSPHRASE, or use --data to choose a folder other than ${dataDirectory}.`
       : `${opened.detail} Check QUORUMBLE_PASSPHRASE or QUORUMBLE_PASSPHRASE_FILE.`
@@ -76,18 +81,15 @@ export async function openServerKey(
   if (openKey ? currentPassphrase === null : currentPassphrase === passphrase) return
   const weakness = openKey ? null : checkPassphrase(passphrase!)
   if (weakness !== null) throw new StartError(weakness.detail)
+  const passphraseKey = openKey ? null : await sealingKey(passphrase!)
+  const protect = (identity: Identity) => passphraseKey && sealKey(identity, passphraseKey, sealRandom())
   // A new key is encrypted before it is stored, so it never reaches the disk in plain text.
-  await store.identity(identityFactory(options), created =>
-    openKey ? null : sealKey(created, passphrase!, sealRandom())
-  )
+  const identity = await store.identity(identityFactory(options), protect)
   if (!openKey && currentPassphrase === null && (await store.sealedKey()) !== null) return
-  const changed = await changePassphrase(store, currentPassphrase, openKey ? null : passphrase, sealRandom())
-  if (!changed.ok) throw new StartError(changed.detail)
+  await store.protectKey(identity, protect(identity))
   report.info(
     openKey
       ? 'The key is now stored unencrypted. Anyone who can read the data folder can act as this agent.'
       : 'The key is now encrypted. The passphrase is required at every start.'
   )
 }
-
-export const sealRandom = (): Uint8Array => getRandomValues(new Uint8Array(SEAL_RANDOM_BYTES))

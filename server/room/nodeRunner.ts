@@ -3,6 +3,7 @@
  * forced restart or a takeover by another copy of the data.
  */
 import type { HostControls } from '#classHost/runtime/classInit'
+import type { NodeStore } from '#node/ports'
 import type { ClassService } from '../classroom/classService.ts'
 import { ServerBots } from '../classroom/simulated/bots.ts'
 import { ServerSimulatedNodes } from '../classroom/simulated/simulatedNodes.ts'
@@ -27,12 +28,13 @@ interface LastingParts {
 export class NodeRunner {
   students: ServerSimulatedNodes | null = null
   bots: ServerBots | null = null
-  /** Resolves when the latest replacement has finished. It never rejects. */
+  /** Resolves when the latest replacement or loan of the store has finished. It never rejects. */
   settled: Promise<unknown> = Promise.resolve()
   readonly #firstOptions: RoomOptions
   readonly #host: RoomHost
   #options: RoomOptions
   #opened: OpenedNode | null = null
+  #store!: NodeStore
   #parts!: LastingParts
   #supervision: Disposable | undefined
   #isFrozen = false
@@ -77,7 +79,15 @@ export class NodeRunner {
     }
     this.#options = options
     this.setFrozen(this.#isFrozen)
+    this.#store = store
     return this.#opened.node
+  }
+
+  /** Lends the node's store for reading. It takes turns with the replacements, which close that store. */
+  withStore<T>(work: (store: NodeStore) => Promise<T>): Promise<T> {
+    const turn = this.settled.then(() => work(this.#store))
+    this.settled = turn.catch(() => undefined)
+    return turn
   }
 
   /** Starts what accompanies the open node. */

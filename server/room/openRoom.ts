@@ -5,6 +5,7 @@
 import type { ServerResponse } from 'node:http'
 import type { Registry } from '@prometheus-io/client'
 import type { Continuation, RoomListing } from '#shared/rooms/roomsApi'
+import type { NodeStore } from '#node/ports'
 import { ClassAccess } from '../api/classAccess.ts'
 import { createHttpApi } from '../api/httpApi.ts'
 import { createMetrics } from '../api/metrics.ts'
@@ -37,6 +38,8 @@ export interface OpenedRoom extends Site {
   metrics: Registry
   /** Returns null while the node is being replaced. */
   node: () => ServerNode | null
+  /** Lends the running node's store for reading. */
+  withStore: <T>(work: (store: NodeStore) => Promise<T>) => Promise<T>
   /** Returns the number of connected devices and programs, which include simulated students. */
   connected: () => number
   halt: () => RoomListing['halt']
@@ -129,6 +132,7 @@ export async function openRoom(options: RoomOptions, host: RoomHost, founding = 
     hasClass: () => runner.node !== null && classroom.isRunning(runner.node),
     metrics,
     node,
+    withStore: work => runner.withStore(work),
     // The server has dialled some of its peers itself.
     connected: () => Math.max(gate.size, runner.node?.status().peers.length ?? 0),
     halt() {

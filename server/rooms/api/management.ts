@@ -1,6 +1,7 @@
 /** The parts of a server that its owners' and its operator's requests use. */
 import type { RoomSettings } from '#shared/rooms/roomSettings'
 import type { MadeRoom } from '#shared/rooms/roomsApi'
+import { Downloads } from '../backups/downloads.ts'
 import { CodeSearch } from '../codeSearch.ts'
 import type { Outcome } from '../refusal.ts'
 import { RoomMaker } from '../roomMaker.ts'
@@ -17,6 +18,7 @@ export class Management {
   readonly operatorSecret: string
   readonly maker: RoomMaker
   readonly codes: CodeSearch
+  readonly downloads: Downloads
 
   constructor(rooms: Rooms, links: MakerLinks, operatorSecret: string) {
     this.rooms = rooms
@@ -24,6 +26,7 @@ export class Management {
     this.operatorSecret = operatorSecret
     this.maker = new RoomMaker(rooms)
     this.codes = new CodeSearch(rooms)
+    this.downloads = new Downloads(rooms)
   }
 
   get visitorsMakeRooms(): boolean {

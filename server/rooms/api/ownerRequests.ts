@@ -14,6 +14,7 @@ import type { Caller } from './requests.ts'
 
 export const OwnerCall = v.variant('kind', [
   v.object({ kind: v.literal('rename'), title: v.string() }),
+  v.object({ kind: v.literal('download'), passphrase: v.optional(v.string()) }),
   v.object({ kind: v.literal('delete') }),
   v.object({ kind: v.literal('terms') }),
   v.object({ kind: v.literal('copy'), settings: Settings, requestId: OrderId })
@@ -53,6 +54,8 @@ export async function executeForOwner(
       const renamed = title.ok ? await slot.rename(title.value) : title
       return renamed.ok ? done(infoOf(slot, management)) : renamed
     }
+    case 'download':
+      return slot.name === null ? MAIN_ROOM : management.downloads.offerToOwner(slot, call.passphrase)
     case 'delete':
       return slot.name === null ? MAIN_ROOM : management.delete(slot, 'its owner')
     case 'terms':

@@ -20,6 +20,7 @@ const RoomName = v.nullable(v.string())
 const OperatorCall = v.variant('kind', [
   v.object({ kind: v.literal('list') }),
   v.object({ kind: v.literal('replace-owner-link'), name: RoomName }),
+  v.object({ kind: v.literal('download'), name: RoomName, passphrase: v.optional(v.string()) }),
   v.object({ kind: v.literal('delete'), name: v.string() }),
   v.object({ kind: v.literal('continue'), name: RoomName, how: v.picklist(['restart', 'new-chain']) }),
   v.object({ kind: v.literal('add-maker-link'), label: v.string() }),
@@ -91,6 +92,8 @@ async function executeForOperator(
     case 'replace-owner-link':
       // An open room has derived its cookies and its projector's key from the old secret.
       return slot.whileClosed(async () => ({ secret: await teacherSecretIn(slot.folder).replace() }))
+    case 'download':
+      return management.downloads.offerToOperator(slot, call.passphrase)
     case 'delete':
       return management.delete(slot, 'the operator')
     case 'continue':

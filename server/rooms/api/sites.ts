@@ -3,7 +3,7 @@ import { STATUS_CODES } from 'node:http'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Duplex } from 'node:stream'
 import type { Registry } from '@prometheus-io/client'
-import { ROOM_PATH, ROOMS_PATH } from '#shared/rooms/roomsApi'
+import { DOWNLOAD_PATH, ROOM_PATH, ROOMS_PATH } from '#shared/rooms/roomsApi'
 import { CORS_HEADERS } from '../../http/cors.ts'
 import { askToReconnect, wantsEvents } from '../../http/eventStreams.ts'
 import { isRelayPath, sendRejection } from '../../http/relayGate.ts'
@@ -28,6 +28,8 @@ export function mainSite(management: Management, ofProcess: Registry): Site {
     ...site,
     async answer(request, response, path) {
       if (path === '/metrics') await sendMetrics(request, response, management, ofProcess)
+      else if (path.startsWith(DOWNLOAD_PATH))
+        await management.downloads.send(request, response, path.slice(DOWNLOAD_PATH.length))
       else if (path === ROOMS_PATH && request.method === 'POST')
         await answerCall({ request, response, report: main.report }, ServerCall, (call, caller) =>
           executeForServer(call, caller, management)

@@ -3,10 +3,11 @@ import { join } from 'node:path'
 import * as v from 'valibot'
 import { Finite, Integer, parseJson } from '#shared/parse'
 import { ROOM_FAMILIES } from '#shared/rooms/roomSettings'
+import type { Result } from '#core/result'
 import { PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
 import { readStoredFile } from '../../data/dataFile.ts'
 
-const FILE_NAME = 'room.json'
+export const ROOM_FILE = 'room.json'
 /** The version that is written. */
 const ROOM_VERSION = 1
 
@@ -43,10 +44,15 @@ export const defaultRecord = (title: string | null): RoomRecord => ({
   expiresAt: null
 })
 
+export const parseRoomRecord = (text: string): Result<RoomRecord> => parseJson(RoomRecord, text)
+
+export const roomRecordText = (record: RoomRecord): string =>
+  `${JSON.stringify({ version: ROOM_VERSION, ...record })}\n`
+
 /** @throws DamageError */
 export const readRoomRecord = (folder: string): RoomRecord | null =>
-  readStoredFile(join(folder, FILE_NAME), 'the room’s title and limits', text => parseJson(RoomRecord, text))
+  readStoredFile(join(folder, ROOM_FILE), 'the room’s title and limits', parseRoomRecord)
 
 /** Writes to one folder must take turns. */
 export const writeRoomRecord = (folder: string, record: RoomRecord): Promise<void> =>
-  writeAtomically(join(folder, FILE_NAME), `${JSON.stringify({ version: ROOM_VERSION, ...record })}\n`, PRIVATE_MODE)
+  writeAtomically(join(folder, ROOM_FILE), roomRecordText(record), PRIVATE_MODE)

@@ -11,7 +11,7 @@ import { fail, ok } from '../result.ts'
 import type { Failure, Result } from '../result.ts'
 
 /** Lengths of the scrypt salt and the AES-GCM nonce. */
-const SEAL_SALT_BYTES = 16
+export const SEAL_SALT_BYTES = 16
 export const SEAL_NONCE_BYTES = 12
 /** The number of fresh random bytes that `seal` needs for the salt and the nonce. */
 export const SEAL_RANDOM_BYTES = SEAL_SALT_BYTES + SEAL_NONCE_BYTES
@@ -21,7 +21,7 @@ export const SEAL_TAG_BYTES = 16
  * The scrypt cost parameters. N is twice the 2^14 that RFC 7914 recommends for interactive use.
  * Deriving a key takes a few tenths of a second and 32 MiB on a phone.
  */
-const SCRYPT = { N: 2 ** 15, r: 8, p: 1, dkLen: 32 }
+export const SCRYPT = { N: 2 ** 15, r: 8, p: 1, dkLen: 32 }
 
 /**
  * Minimum passphrase length, in UTF-16 code units as an input field counts them. Scrypt slows down
@@ -45,20 +45,24 @@ export interface PassphraseKey {
   secret: Uint8Array
 }
 
-/**
- * NFKC normalisation makes a passphrase give the same bytes on every keyboard (RFC 8265).
- * @param start fresh random bytes or the output of `seal`. Its first bytes are the salt.
- */
-export function derivePassphraseKey(passphrase: string, start: Uint8Array): PassphraseKey {
+/** A passphrase, or the key that a caller with a faster scrypt has derived from it. */
+export type Passphrase = string | PassphraseKey
+
+/** NFKC normalisation makes a passphrase give the same bytes on every keyboard (RFC 8265). */
+export const passphraseBytes = (passphrase: string): Uint8Array => utf8(passphrase.normalize('NFKC'))
+
+/** @param start fresh random bytes or the output of `seal`. Its first bytes are the salt. */
+export function derivePassphraseKey(passphrase: Passphrase, start: Uint8Array): PassphraseKey {
+  if (typeof passphrase !== 'string') return passphrase
   const salt = start.slice(0, SEAL_SALT_BYTES)
-  return { salt, secret: scrypt(utf8(passphrase.normalize('NFKC')), salt, SCRYPT) }
+  return { salt, secret: scrypt(passphraseBytes(passphrase), salt, SCRYPT) }
 }
 
 /**
  * @param random `SEAL_RANDOM_BYTES` fresh random bytes
  * @returns the salt, the nonce, the ciphertext and the authentication tag, concatenated
  */
-export const seal = (plaintext: Uint8Array, passphrase: string, random: Uint8Array): Uint8Array =>
+export const seal = (plaintext: Uint8Array, passphrase: Passphrase, random: Uint8Array): Uint8Array =>
   sealWithKey(plaintext, derivePassphraseKey(passphrase, random), random)
 
 /** Like `seal`, with a key that has already been derived. Only the nonce is taken from `random`. */
@@ -71,7 +75,10 @@ export function sealWithKey(plaintext: Uint8Array, { salt, secret }: PassphraseK
  * Decrypts the output of `seal`. Tampered data cannot be told apart from a wrong passphrase, so
  * both fail with `wrong-passphrase`.
  */
-export function unseal(sealed: Uint8Array, passphrase: string): Result<{ plaintext: Uint8Array; key: PassphraseKey }> {
+export function unseal(
+  sealed: Uint8Array,
+  passphrase: Passphrase
+): Result<{ plaintext: Uint8Array; key: PassphraseKey }> {
   if (sealed.length < SEAL_RANDOM_BYTES + SEAL_TAG_BYTES) return fail('malformed', 'the encrypted data is truncated')
   try {
     const key = derivePassphraseKey(passphrase, sealed)

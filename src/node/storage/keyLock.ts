@@ -7,6 +7,7 @@
 import { equalBytes, fromHex, toHex } from '#core/encoding/bytes'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { checkPassphrase, seal, unseal } from '#core/crypto/seal'
+import type { Passphrase } from '#core/crypto/seal'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 import type { Identity, NodeStore, SealedKey } from '../ports.ts'
@@ -15,7 +16,7 @@ import type { Identity, NodeStore, SealedKey } from '../ports.ts'
  * Encrypts the secret key with a passphrase.
  * @param random SEAL_RANDOM_BYTES fresh random bytes
  */
-export function sealKey({ secretKey, name }: Identity, passphrase: string, random: Uint8Array): SealedKey {
+export function sealKey({ secretKey, name }: Identity, passphrase: Passphrase, random: Uint8Array): SealedKey {
   return { name, publicKey: toHex(publicKeyOf(secretKey)), sealed: seal(secretKey, passphrase, random) }
 }
 
@@ -24,7 +25,7 @@ export function sealKey({ secretKey, name }: Identity, passphrase: string, rando
  * @returns the error `wrong-passphrase`, or `damaged` if the decrypted key does not match the
  *   stored public key
  */
-export function openSealedKey({ name, publicKey, sealed }: SealedKey, passphrase: string): Result<Identity> {
+export function openSealedKey({ name, publicKey, sealed }: SealedKey, passphrase: Passphrase): Result<Identity> {
   const opened = unseal(sealed, passphrase)
   if (!opened.ok)
     return fail(
@@ -48,7 +49,7 @@ export function openSealedKey({ name, publicKey, sealed }: SealedKey, passphrase
  *   `needs-passphrase`, `wrong-passphrase` and `damaged`
  * @throws StoreError
  */
-export async function unlockStore(store: NodeStore, passphrase: string | null): Promise<Result<Identity | null>> {
+export async function unlockStore(store: NodeStore, passphrase: Passphrase | null): Promise<Result<Identity | null>> {
   const sealed = await store.sealedKey()
   if (sealed === null) return ok(null)
   if (passphrase === null) return fail('needs-passphrase', `The key of ${sealed.name} is protected by a passphrase.`)

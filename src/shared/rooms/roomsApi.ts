@@ -9,6 +9,8 @@ import type { RoomSettings } from './roomSettings.ts'
 export const ROOM_PATH = '/api/room'
 /** Below the server's address. A POST takes a `ServerRequest`. */
 export const ROOMS_PATH = '/api/rooms'
+/** Below the server's address, and followed by a ticket. A GET returns a backup. */
+export const DOWNLOAD_PATH = '/api/rooms/download/'
 
 /** The code of the 404 with which every path of an unknown, deleted or expired room answers. */
 export const NO_SUCH_ROOM = 'no-such-room'
@@ -134,7 +136,8 @@ export interface OperatorCalls {
   list: Call<object, ServerListing>
   /** The old owner's link and projector's link stop working. */
   'replace-owner-link': Call<{ name: string | null }, { secret: string }>
-  download: Call<{ name: string | null }, Download>
+  /** The backup is encrypted with the server's passphrase, or with the given one if the server has none. */
+  download: Call<{ name: string | null; passphrase?: string }, Download>
   delete: Call<{ name: string }, null>
   continue: Call<{ name: string | null; how: Continuation }, null>
   'add-maker-link': Call<{ label: string }, MakerLink>

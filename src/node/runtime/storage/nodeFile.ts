@@ -15,7 +15,7 @@ import { certificateChecks, checkCertificate, inspectCertificate } from '#core/c
 import { epochOf } from '#core/consensus/validatorSet'
 import { createSigner } from '#core/crypto/ed25519'
 import { sealWithKey, unseal } from '#core/crypto/seal'
-import type { PassphraseKey } from '#core/crypto/seal'
+import type { Passphrase, PassphraseKey } from '#core/crypto/seal'
 import type { AsyncVerifier } from '#core/crypto/verifier'
 import { decodeGenesis } from '#core/chain/genesis'
 import { fail, ok } from '#core/result'
@@ -130,6 +130,16 @@ export interface NodeContents {
  * @throws StoreError
  */
 export async function exportNode(store: NodeStore, choice: KeyChoice, isRunning = false): Promise<Result<Uint8Array>> {
+  const exported = await exportNodeWithChain(store, choice, isRunning)
+  return exported.ok ? ok(exported.value.bytes) : exported
+}
+
+/** Like `exportNode`, and also returns the chain that it read, which a running node's store may no longer hold. */
+export async function exportNodeWithChain(
+  store: NodeStore,
+  choice: KeyChoice,
+  isRunning = false
+): Promise<Result<{ bytes: Uint8Array; stored: Stored }>> {
   const before = await store.signingWatermark()
   const stored = await store.load()
   if (stored === null) return fail('empty', 'There is nothing to export yet: this node has not joined a network.')
@@ -173,7 +183,7 @@ export async function exportNode(store: NodeStore, choice: KeyChoice, isRunning 
   const bytes = new Uint8Array(MAGIC.length + body.length)
   bytes.set(MAGIC)
   bytes.set(body, MAGIC.length)
-  return ok(bytes)
+  return ok({ bytes, stored })
 }
 
 /** Returns the final blocks in ascending height, without siblings that were not finalised. */
@@ -219,7 +229,7 @@ async function encodeKeyPart(
  */
 export async function readNodeFile(
   bytes: Uint8Array,
-  passphrase: string | null,
+  passphrase: Passphrase | null,
   verifier: AsyncVerifier,
   now: number
 ): Promise<Result<NodeContents>> {
@@ -279,7 +289,7 @@ export async function readNodeFile(
 
 function openKeyPart(
   { keyKind, key }: NodeFile,
-  passphrase: string | null
+  passphrase: Passphrase | null
 ): Result<{ plaintext: Uint8Array; key: PassphraseKey | null }> {
   if (keyKind !== KEY_SEALED) return ok({ plaintext: key, key: null })
   if (passphrase === null || passphrase === '')
