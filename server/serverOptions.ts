@@ -147,6 +147,10 @@ export interface ServerOptions extends RoomOptions {
    * Export the node to a file or import it from one, then exit. If null, the server runs normally.
    */
   transfer: Transfer | null
+  /** Save every room into this folder and exit. */
+  backupFolder?: string | undefined
+  /** Ask the running server for its health and exit. */
+  checksHealth?: boolean | undefined
   /** A recording to replay instead of running the server. */
   replay: string | null
 }

@@ -17,7 +17,9 @@ const WITHOUT_PAGE = ['agent', 'check', 'mine', 'sim', 'verify']
 ensureInstalled()
 
 const args = process.argv.slice(2)
-const onlyPrintsInfo = ['--help', '-h', '--version', '--teacher-url'].some(flag => args.includes(flag))
+const onlyPrintsInfo = ['--help', '-h', '--version', '--teacher-url', '--operator-url', '--health'].some(flag =>
+  args.includes(flag)
+)
 const [command = ''] = args
 const isSubcommand = SUBCOMMANDS.includes(command)
 if (!onlyPrintsInfo && !WITHOUT_PAGE.includes(command)) ensurePageBuilt('npm start')

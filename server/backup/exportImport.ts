@@ -2,8 +2,12 @@
  * The `--export` and `--import` commands, which copy the whole node between the data folder and a
  * file without starting the server.
  */
+import { stat } from 'node:fs/promises'
+import { plural } from '#core/text/quantities'
 import { StoreError } from '#node/ports'
 import { unlockServerKey } from '../data/serverKey.ts'
+import { importFolder } from '../rooms/backups/folder/importFolder.ts'
+import { RoomFolders } from '../rooms/stored/roomFolders.ts'
 import { withStore } from './withStore.ts'
 import type { ServerOptions } from '../serverOptions.ts'
 import { StartError } from '../startError.ts'
@@ -18,6 +22,7 @@ export async function exportOrImport(options: ServerOptions): Promise<string> {
   const command = options.transfer!
   const { file } = command
   try {
+    if (command.kind === 'import' && (await stat(file)).isDirectory()) return await importFolder(options, file)
     // Validate the file before opening the store, so that an invalid file does not cause the
     // existing room to be archived.
     const verified = command.kind === 'import' ? await verifyFile(file, options) : null
@@ -27,7 +32,7 @@ export async function exportOrImport(options: ServerOptions): Promise<string> {
     return await withStore({ ...options, newNetwork }, async store => {
       const sealed = await unlockServerKey(store, options)
       return command.kind === 'export'
-        ? exportTo(store, command, options)
+        ? (await exportTo(store, command, options)) + (await otherRoomsNote(options.dataDirectory))
         : importInto(store, verified!, options, sealed)
     })
   } catch (error) {
@@ -36,4 +41,10 @@ export async function exportOrImport(options: ServerOptions): Promise<string> {
       throw new StartError(`${file} cannot be used (${(error as NodeJS.ErrnoException).code}). Give another file.`)
     throw error
   }
+}
+
+async function otherRoomsNote(dataDirectory: string): Promise<string> {
+  const { length } = await new RoomFolders(dataDirectory).names()
+  if (length === 0) return ''
+  return ` The file holds the main room only, and not the server’s ${plural(length, 'other room')}. To save them all, use --backup <folder>.`
 }

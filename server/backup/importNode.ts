@@ -21,7 +21,7 @@ import { sealingKey, sealRandom } from '../data/passphraseKeys.ts'
 import { joiningServerIdentity } from '../data/serverKey.ts'
 import { beginImport, endImport } from '../data/unfinishedImport.ts'
 import type { ServerOptions } from '../serverOptions.ts'
-import { StartError } from '../startError.ts'
+import { PassphraseError, StartError } from '../startError.ts'
 import { damagedBackup, readBackupVersion, readFrames } from './backupFile.ts'
 import { decodeCompanionFiles, restoreCompanionFiles } from './companionFiles.ts'
 import type { CompanionFiles } from './companionFiles.ts'
@@ -29,6 +29,7 @@ import { exportTo } from './exportNode.ts'
 import { HistoryWalk, readHistoryPage } from './history.ts'
 import { unsealFrame } from './sealedFrame.ts'
 import { closedHeightsNote, FORK_NOTE, historyNote, laterBlocksNote, progressPrinter } from './summary.ts'
+import type { Progress } from './summary.ts'
 
 /** A file that has been verified to its end. Its history is read again when it is stored. */
 export interface VerifiedFile {
@@ -40,7 +41,11 @@ export interface VerifiedFile {
 }
 
 /** @throws StartError if any part of the file is invalid */
-export async function verifyFile(given: string, options: ServerOptions): Promise<VerifiedFile> {
+export async function verifyFile(
+  given: string,
+  options: ServerOptions,
+  progress = progressPrinter
+): Promise<VerifiedFile> {
   const stats = await stat(given)
   const file = stats.isFIFO() || stats.isSocket() ? await copyOfPipe(given) : given
   const version = await readBackupVersion(file)
@@ -56,7 +61,7 @@ export async function verifyFile(given: string, options: ServerOptions): Promise
     companions: companions === undefined ? [] : decodeCompanionFiles(companions),
     framesBeforeHistory
   }
-  await walkHistory(verified, 'Verifying', async () => undefined)
+  await walkHistory(verified, progress, 'Verifying', async () => undefined)
   return verified
 }
 
@@ -102,21 +107,24 @@ async function verifyNode(
     cache: new VerificationCache(),
     fast: { verify: async check => fast.verify(check) }
   })
-  let contents = await readNodeFile(bytes, passphrase, verifier, Date.now())
-  for (const other of legacyPassphrases)
+  // The files of one backup folder share a salt, so the key that is already known usually fits.
+  const knownKey = passphrase === null ? null : await sealingKey(passphrase)
+  let contents = await readNodeFile(bytes, knownKey, verifier, Date.now())
+  for (const other of [passphrase, ...legacyPassphrases])
     if (!contents.ok && contents.code === 'wrong-passphrase')
       contents = await readNodeFile(bytes, other, verifier, Date.now())
   if (contents.ok) return contents.value
   const remedy = 'Set QUORUMBLE_PASSPHRASE to the passphrase that it was exported with.'
-  if (contents.code === 'needs-passphrase') throw new StartError(`${file} is encrypted. ${remedy}`)
+  if (contents.code === 'needs-passphrase') throw new PassphraseError(`${file} is encrypted. ${remedy}`)
   if (contents.code === 'wrong-passphrase')
-    throw new StartError(`The passphrase is wrong for ${file}, or the file has been modified. ${remedy}`)
+    throw new PassphraseError(`The passphrase is wrong for ${file}, or the file has been modified. ${remedy}`)
   throw new StartError(contents.detail)
 }
 
 /** Verifies each page of the file's history and passes it to `use`. */
 async function walkHistory(
   { file, contents, framesBeforeHistory }: VerifiedFile,
+  progress: Progress,
   activity: string,
   use: (batch: CommitBatch) => Promise<void>
 ): Promise<HistoryWalk> {
@@ -124,7 +132,7 @@ async function walkHistory(
   const first = blocks.find(({ hash }) => hash === snapshot?.snapshot.hash)
   const walk = new HistoryWalk(fromHex(contents.networkId)!, first)
   if (framesBeforeHistory === null) return walk
-  const showProgress = progressPrinter(activity, walk)
+  const showProgress = progress(activity, walk)
   const frames = readFrames(file)
   for (let skipped = 0; skipped < framesBeforeHistory; skipped++) await frames.next()
   for await (const page of frames) {
@@ -143,7 +151,8 @@ export async function importInto(
   store: NodeStore,
   verified: VerifiedFile,
   { dataDirectory, passphrase }: ServerOptions,
-  sealed: boolean
+  sealed: boolean,
+  progress = progressPrinter
 ): Promise<string> {
   const { contents } = verified
   try {
@@ -165,7 +174,7 @@ export async function importInto(
       joiningServerIdentity,
       key => passphraseKey && sealKey(key, passphraseKey, sealRandom())
     )
-    const walk = await walkHistory(verified, 'Importing', page => store.commit(page))
+    const walk = await walkHistory(verified, progress, 'Importing', page => store.commit(page))
     const companionNote = await restoreCompanionFiles(verified.companions, dataDirectory)
     await endImport(dataDirectory)
     const imported = `Imported the node up to final block ${contents.final.height}, as agent ${agentIdText(identity)}.`
@@ -178,7 +187,9 @@ export async function importInto(
     return `${notes.join(' ')}${await closedHeightsNote(store)}`
   } catch (error) {
     if (!(error instanceof StoreError) || error.code !== 'full') throw error
-    throw new StartError(`${error.message} The import is incomplete. Free some space, and import the file again.`)
+    throw new StartError(`${error.message} The import is incomplete. Free some space, and import the file again.`, {
+      cause: error
+    })
   }
 }
 

@@ -4,16 +4,20 @@ import { printError } from '#platform/server/output'
 import type { HistoryWalk } from './history.ts'
 
 /** The time between two lines of progress. A small backup finishes before the first. */
-const PROGRESS_INTERVAL_MS = 5000
+export const PROGRESS_INTERVAL_MS = 5000
 
-/** Returns a function to call after each page of the walk. */
-export function progressPrinter(activity: string, walk: HistoryWalk): () => void {
+/** Returns a function to call after each page of the walk. It may throw to end the work. */
+export type Progress = (activity: string, walk: HistoryWalk) => () => void
+
+export const walkedFraction = ({ heights, lowestHeight }: HistoryWalk): number =>
+  (heights + 1 - lowestHeight) / Math.max(1, heights)
+
+export const progressPrinter: Progress = (activity, walk) => {
   let printedAt = performance.now()
   return () => {
     if (performance.now() < printedAt + PROGRESS_INTERVAL_MS) return
     printedAt = performance.now()
-    const done = walk.heights + 1 - walk.lowestHeight
-    printError(`${activity} the history: ${Math.floor((100 * done) / Math.max(1, walk.heights))} %`)
+    printError(`${activity} the history: ${Math.floor(100 * walkedFraction(walk))} %`)
   }
 }
 

@@ -13,7 +13,7 @@ const FIRST_UNPRIVILEGED_PORT = 1024
  * @returns the options, with the owner's state folder in place of root's if the data folder names it
  */
 export async function actAsOwner(given: ServerOptions, programFolder: string): Promise<ServerOptions> {
-  const { dataDirectory, appFiles = [], port, record, replay, transfer } = given
+  const { dataDirectory, appFiles = [], backupFolder, port, record, replay, transfer } = given
   const owner = otherOwnerOf(dataDirectory)
   if (owner === null) return given
 
@@ -26,7 +26,7 @@ export async function actAsOwner(given: ServerOptions, programFolder: string): P
   giveToOwner(ownedFolders, owner)
 
   const namesFile = appFiles.length > 0 || record !== null || replay !== null || transfer !== null
-  const needsRoot = namesFile || port < FIRST_UNPRIVILEGED_PORT
+  const needsRoot = namesFile || backupFolder !== undefined || port < FIRST_UNPRIVILEGED_PORT
   if (needsRoot || !becomeOwner(owner, [programFolder, ...folders])) giveToOwnerAtEnd(ownedFolders, owner)
   return { ...given, stateDirectory }
 }

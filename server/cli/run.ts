@@ -8,6 +8,7 @@ import { readOptions } from './options/options.ts'
 import { DEFAULT_DATA_DIRECTORY, HELP, SERVER_FLAGS } from './options/serverFlags.ts'
 import { readVariable } from './options/variables.ts'
 import { onShutdown, runUntilShutdown } from './process/shutdown.ts'
+import { checkHealth, withRecordedAddress } from './serverContact.ts'
 import { StartError } from '../startError.ts'
 import { iceServerNotice } from '../node/iceServers.ts'
 import { startServer } from '../listener/server.ts'
@@ -30,15 +31,20 @@ export async function run(openNode: OpenNode, dataDirectory: string | null = DEF
     const given = readOptions(args, process.env, dataDirectory)
     if (given === null) return console.log(HELP.replace(DEFAULT_DATA_DIRECTORY, dataDirectory ?? 'none'))
     warnOfIgnoredVariables({ name: null, flags: SERVER_FLAGS, args }, process.env)
-    if (given.printsTeacherUrl) return printSecretLink(given, 'teacher')
-    if (given.printsOperatorUrl) return printSecretLink(given, 'operator')
+    if (given.printsTeacherUrl) return printSecretLink(await withRecordedAddress(given, args), 'teacher')
+    if (given.printsOperatorUrl) return printSecretLink(await withRecordedAddress(given, args), 'operator')
+    if (given.checksHealth) return printLine(await checkHealth(await withRecordedAddress(given, args)))
     const options = await actAsOwner(given, import.meta.dirname)
-    if (options.replay !== null || options.transfer !== null)
+    if (options.replay !== null || options.transfer !== null || options.backupFolder !== undefined)
       onShutdown(() => Promise.reject(new StartError('The command was stopped before it had finished.')))
     if (options.replay !== null)
       return printLine(await (await import('./replay.ts')).replayRecording(options, options.replay))
     if (options.transfer !== null)
       return printLine(await (await import('../backup/exportImport.ts')).exportOrImport(options))
+    if (options.backupFolder !== undefined) {
+      const { backUpServer } = await import('../rooms/backups/folder/backupCommand.ts')
+      return printLine(await backUpServer(await withRecordedAddress(options, args), options.backupFolder))
+    }
     const server = await runUntilShutdown(() => startServer(options, openNode))
     const terminal = (): Terminal => ({
       isTTY: process.stdout.isTTY,

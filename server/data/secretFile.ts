@@ -50,8 +50,7 @@ export class SecretFile {
   }
 
   /** @throws StartError if the file cannot be written */
-  async replace(): Promise<string> {
-    const secret = drawSecret()
+  async replace(secret = drawSecret()): Promise<string> {
     try {
       await createPrivateFolder(dirname(this.#path))
       await writePrivateFile(this.#path, `${secret}\n`)

@@ -9,6 +9,7 @@ import type { Identity, NodeStore } from '#node/ports'
 import { PassphraseError, StartError } from '../startError.ts'
 import type { RoomOptions } from '../serverOptions.ts'
 import type { Reporter } from '../reporter.ts'
+import { removeEncryptedMark } from './encryptedMark.ts'
 import { openingKey, sealingKey, sealRandom } from './passphraseKeys.ts'
 
 /** The name of the agent of a server that creates a room. */
@@ -81,6 +82,7 @@ export async function openServerKey(
   if (openKey ? currentPassphrase === null : currentPassphrase === passphrase) return
   const weakness = openKey ? null : checkPassphrase(passphrase!)
   if (weakness !== null) throw new StartError(weakness.detail)
+  if (openKey) await removeEncryptedMark(options.dataDirectory)
   const passphraseKey = openKey ? null : await sealingKey(passphrase!)
   const protect = (identity: Identity) => passphraseKey && sealKey(identity, passphraseKey, sealRandom())
   // A new key is encrypted before it is stored, so it never reaches the disk in plain text.

@@ -19,9 +19,11 @@ export async function beginImport(dataDirectory: string): Promise<void> {
 
 export const endImport = (dataDirectory: string): Promise<void> => removeWithRetry(markOf(dataDirectory))
 
+export const isImportUnfinished = (dataDirectory: string): boolean => existsSync(markOf(dataDirectory))
+
 /** @throws StartError if an import has failed or was stopped */
 export function refuseUnfinishedImport(dataDirectory: string): void {
-  if (existsSync(markOf(dataDirectory)))
+  if (isImportUnfinished(dataDirectory))
     throw new StartError(
       `An import into ${dataDirectory} did not finish, so its key or its history may be missing. Import the file again. To start with what is there, delete ${markOf(dataDirectory)}.`
     )

@@ -3,7 +3,7 @@
  * docs/openapi.json are generated from it. A test sends each example to a real server.
  */
 import { CREDENTIAL_HEADER } from '#shared/apps/apps'
-import { ROOM_PATH, ROOMS_PATH } from '#shared/rooms/roomsApi'
+import { ROOM_PATH, ROOMS_PATH, UPLOAD_PATH } from '#shared/rooms/roomsApi'
 import { MAX_ALLIANCES, MAX_MEMES } from '#core/limits'
 import { MAX_REMEMBERED_DROPS } from '#node/runtime/lookups/transactionTracker'
 import type { ApiResponses } from './apiTypes.ts'
@@ -82,7 +82,8 @@ export const POST_PATHS: readonly string[] = [
   CLASS_PATH,
   CLASS_APPS_PATH,
   ROOM_PATH,
-  ROOMS_PATH
+  ROOMS_PATH,
+  UPLOAD_PATH
 ]
 
 export const ENDPOINTS: readonly Endpoint[] = [

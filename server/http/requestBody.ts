@@ -1,4 +1,4 @@
-/** Reads a request body as text, up to a size limit. */
+/** Reads a request body, up to a size limit. */
 import type { IncomingMessage } from 'node:http'
 
 const bodies = new WeakMap<IncomingMessage, Promise<string | null>>()
@@ -14,12 +14,13 @@ export function waitAfterLateBody(request: IncomingMessage, wait: () => Promise<
  * @returns null as soon as the body exceeds `maxBytes`, and leaves the remainder for `send` to discard
  */
 export function readRequestBody(request: IncomingMessage, maxBytes: number): Promise<string | null> {
-  const body = bodies.get(request) ?? read(request, maxBytes)
+  const body = bodies.get(request) ?? readRequestBytes(request, maxBytes).then(bytes => bytes?.toString() ?? null)
   bodies.set(request, body)
   return body
 }
 
-async function read(request: IncomingMessage, maxBytes: number): Promise<string | null> {
+/** Like `readRequestBody`, but it can be called only once for a request. */
+export async function readRequestBytes(request: IncomingMessage, maxBytes: number): Promise<Buffer | null> {
   const isLate = !request.complete
   const parts: Buffer[] = []
   let length = 0
@@ -29,5 +30,5 @@ async function read(request: IncomingMessage, maxBytes: number): Promise<string 
     if (length > maxBytes) return null
   }
   if (isLate) await waits.get(request)?.()
-  return Buffer.concat(parts).toString()
+  return Buffer.concat(parts)
 }

@@ -6,6 +6,7 @@ import { AdvertisedAddress } from '../address/advertisedAddress.ts'
 import { createHttpApi } from '../api/httpApi.ts'
 import { createMetrics } from '../api/metrics.ts'
 import { lockDataDirectory } from '../data/dataDirectory.ts'
+import { writeListening } from '../data/listening.ts'
 import { refuseDeniedFiles } from '../data/permissions.ts'
 import { roomInPath } from '../http/mountPath.ts'
 import { RelayGate } from '../http/relayGate.ts'
@@ -18,6 +19,7 @@ import { sendRefusal } from '../rooms/api/requests.ts'
 import { mainSite, siteNamed } from '../rooms/api/sites.ts'
 import { refusal } from '../rooms/refusal.ts'
 import { Rooms } from '../rooms/rooms.ts'
+import { applyPassphraseToRooms } from '../rooms/sleepingKeys.ts'
 import { MakerLinks } from '../rooms/stored/makerLinks.ts'
 import { operatorSecretIn } from '../rooms/stored/operatorSecret.ts'
 import type { ServerOptions } from '../serverOptions.ts'
@@ -76,9 +78,15 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
   const rooms = new Rooms({ options: { ...options, port }, openNode, address, relayLimits, report: consoleReporter })
   starting.defer(() => rooms.stop())
   await rooms.start()
+  const keysChanged = applyPassphraseToRooms(rooms)
+  // The operator may stop the server and drop the passphrase as soon as it has started.
+  if (options.openKey) await keysChanged
 
   const operatorSecret = await operatorSecretIn(dataDirectory).loadOrCreate()
   const management = new Management(rooms, links, operatorSecret)
+  starting.defer(() => management.uploads.stop())
+  const { host, publicUrl } = options
+  await writeListening(dataDirectory, { host, port, publicUrl, runSecret: management.runSecret })
   main = limitedSite(mainSite(management, processMetrics()), rooms.main, rooms.budget)
   siteOfRoom = name => limitedSite(siteNamed(name, management), rooms.find(name), rooms.budget)
   front.limitConnections(() => rooms.budget.capacity.connections)

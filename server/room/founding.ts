@@ -7,6 +7,7 @@ import { toHex } from '#core/encoding/bytes'
 import { encode } from '#core/encoding/codec'
 import { Genesis } from '#core/schema'
 import type { Identity, NodeStore } from '#node/ports'
+import { addEncryptedMark } from '../data/encryptedMark.ts'
 import { openStore } from '../data/openStore.ts'
 import { identityFactory, openServerKey } from '../data/serverKey.ts'
 import type { Reporter } from '../reporter.ts'
@@ -40,6 +41,7 @@ export async function foundChain(options: RoomOptions, report: Reporter): Promis
     await openServerKey(store, options, report)
     const genesis = decodeGenesis(await storeFirstGenesis(store, await store.identity(identityFactory({})), options))
     if (!genesis.ok) throw new Error(`A new genesis cannot be decoded: ${genesis.detail}`)
+    if ((await store.sealedKey()) !== null) await addEncryptedMark(options.dataDirectory)
     return toHex(networkIdOf(genesis.value))
   } finally {
     await store.close()

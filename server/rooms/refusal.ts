@@ -2,6 +2,7 @@
 import type { ApiFailure } from '#shared/apiResult'
 import { NO_SUCH_ROOM } from '#shared/rooms/roomsApi'
 import type { Result } from '#core/result'
+import { StartError } from '../startError.ts'
 
 export interface Refusal extends ApiFailure {
   status: number
@@ -10,6 +11,16 @@ export interface Refusal extends ApiFailure {
 }
 
 export type Outcome<T> = Result<T, Refusal>
+
+/** Carries a refusal out of work that cannot return one. */
+export class RefusalError extends StartError {
+  readonly refusal: Refusal
+
+  constructor(refused: Refusal) {
+    super(refused.message)
+    this.refusal = refused
+  }
+}
 
 export const done = <T>(value: T): Outcome<T> => ({ ok: true, value })
 

@@ -53,7 +53,7 @@ export async function listingOf(slot: RoomSlot): Promise<RoomListing> {
 /** The most folders that are read at once. More would queue in Node's thread pool, ahead of the awake rooms' writes. */
 const READS_AT_ONCE = 2
 
-export async function readEach<T>(slots: readonly RoomSlot[], read: (slot: RoomSlot) => Promise<T>): Promise<T[]> {
+export async function readEach<Room, T>(slots: readonly Room[], read: (slot: Room) => Promise<T>): Promise<T[]> {
   const values: T[] = []
   const waiting = slots.entries()
   const work = async (): Promise<void> => {

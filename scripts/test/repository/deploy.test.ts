@@ -6,10 +6,13 @@ import { spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { readOptions } from '#server/cli/options/options'
 import { STOP_TIMEOUT_MS } from '#server/cli/process/shutdown'
+import { scratchFolder } from '#server/testing/released'
 
+const COMMAND = fileURLToPath(new URL('../../../server/cli/command.ts', import.meta.url))
 const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8')
 const { bin, engines } = JSON.parse(read('package.json')) as { bin: Record<string, string>; engines: { node: string } }
 const [command] = Object.keys(bin)
@@ -84,19 +87,23 @@ describe('Containerfile', () => {
   it.each([
     [200, 0],
     [503, 1]
-  ])('has a health check that turns HTTP status %i from /healthz into exit code %i', async (status, code) => {
-    const [program, ...args] = JSON.parse(/^HEALTHCHECK .*?CMD (\[.+\])$/m.exec(last)![1]!) as string[]
-    const server = createServer((request, response) =>
-      response.writeHead(request.url === '/healthz' ? status : 404).end()
-    )
-    await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
-    const child = spawn(process.execPath, args, {
-      env: { ...process.env, PORT: String((server.address() as AddressInfo).port) }
-    })
-    const exitCode = await new Promise(resolve => child.once('close', resolve))
-    server.close()
-    expect([program, exitCode]).toEqual(['node', code])
-  })
+  ])(
+    'has a health check that turns HTTP status %i from /healthz into exit code %i',
+    { tags: 'slow' },
+    async (status, code) => {
+      const [program, ...args] = JSON.parse(/^HEALTHCHECK .*?CMD (\[.+\])$/m.exec(last)![1]!) as string[]
+      const server = createServer((request, response) =>
+        response.writeHead(request.url === '/healthz' ? status : 404).end()
+      )
+      await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
+      const child = spawn(process.execPath, [COMMAND, ...args], {
+        env: { ...process.env, QUORUMBLE_DATA: scratchFolder(), PORT: String((server.address() as AddressInfo).port) }
+      })
+      const exitCode = await new Promise(resolve => child.once('close', resolve))
+      server.close()
+      expect([program, exitCode]).toEqual([...JSON.parse(instruction('ENTRYPOINT')), code])
+    }
+  )
 })
 
 describe('quorumble.service', () => {

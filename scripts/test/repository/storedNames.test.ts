@@ -35,9 +35,17 @@ const BROWSER_KEY_PREFIXES = words('quorumble.class. quorumble.questions. quorum
 const DATABASES = ["DATABASE = 'quorumble'", "'quorumble-channels'", '`quorumble/${networkId.', '`quorumble-outbox/${']
 const OTHER_OBJECT_STORES = words('settings networks leases runs channels entries heads')
 const FILE_NAMES = words(
-  'apps.json class.json class-match.json results.json room.json maker-links.json testnet.json grading-seeds.csv'
+  'apps.json class.json class-match.json results.json room.json maker-links.json listening.json testnet.json grading-seeds.csv'
 )
-const PLAIN_FILE_NAMES = ["NAME = 'address'", ", 'teacher', ", ", 'operator', ", "FILE = 'lengths'", "FILE = 'origin'"]
+const PLAIN_FILE_NAMES = [
+  "NAME = 'address'",
+  ", 'teacher', ",
+  ", 'operator', ",
+  "FILE = 'lengths'",
+  "FILE = 'origin'",
+  "FILE = 'key-encrypted'"
+]
+const BACKUP_NAMES = ["'backup.json'", "'main.node'", "'links.encrypted'", "'quorumble-links-1", "NAME_ENTRY = 'name'"]
 const FOLDERS = words('node promises chain offers required rooms')
 const FILE_PATTERNS = words('`mark-${ `outbox-${ `plots-${ `node-${ }.plot` }-until-`')
 
@@ -49,6 +57,7 @@ it.each([
   ['names of databases', DATABASES],
   ['object stores outside a node’s database', OTHER_OBJECT_STORES.map(name => `createObjectStore('${name}'`)],
   ['files in a data folder', [...FILE_NAMES.map(name => `'${name}'`), ...PLAIN_FILE_NAMES, ...FILE_PATTERNS]],
+  ['names in a backup', BACKUP_NAMES],
   ['folders in a data folder', FOLDERS.map(name => `FOLDER = '${name}'`)]
 ])('the source has the same %s', (_, snippets) => {
   expect(snippets.filter(snippet => !SOURCE.includes(snippet))).toEqual([])

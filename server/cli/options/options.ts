@@ -83,6 +83,8 @@ export function readOptions(
     record: flags.record || null,
     replay: flags.replay ?? null,
     transfer: readTransfer(flags.export, flags.import, flags['with-key'] ?? false, flags['without-history'] ?? false),
+    backupFolder: flags.backup,
+    checksHealth: flags.health,
     ...readPassphrase(env),
     openKey: flags['open-key'] ?? false
   }
@@ -97,6 +99,10 @@ function rejectConflictingOptions(options: ServerOptions): void {
     throw new StartError(
       'Every member votes in a room with --leak, so it has no --committee. Leave out one of the two options.'
     )
+  if (options.backupFolder === '')
+    throw new StartError('--backup needs a folder. Give one, preferably on another disk.')
+  if (options.backupFolder !== undefined && options.transfer !== null)
+    throw new StartError(`--backup and --${options.transfer.kind} cannot be combined. Give only one of them.`)
   if (reopen !== null && newNetwork)
     throw new StartError('--reopen and --new-network both choose the room. Give only one of them.')
   if (recovery === 'anchored' && authority !== null)

@@ -20,7 +20,7 @@ export const SERVER_FLAGS = {
     env: 'QUORUMBLE_PUBLIC_URL',
     help: "the address that students open, such as https://school.example/class/ (default: this machine's likeliest)"
   },
-  'teacher-url': { help: "print the teacher's address of the server with these options and exit" },
+  'teacher-url': { help: "print the teacher's address and exit" },
   'operator-url': { help: 'print the link with which you make and manage rooms in a browser, and exit' },
   'visitor-rooms': {
     env: 'QUORUMBLE_VISITOR_ROOMS',
@@ -148,10 +148,12 @@ export const SERVER_FLAGS = {
       'force a paused or restored room to restart with those present. ' +
       'History is kept, but blocks finalised elsewhere would be lost'
   },
-  export: { value: '<file>', help: 'export the node and its history to a file and exit' },
+  health: { help: 'ask the running server for its health, and exit with 0 if it is well' },
+  backup: { value: '<folder>', help: 'save every room into this folder, even while the server runs, and exit' },
+  export: { value: '<file>', help: "export the main room's node and its history to a file and exit" },
   'with-key': { help: "include the node's key in the file that --export writes" },
   'without-history': { help: 'make --export leave out the blocks before the newest snapshot' },
-  import: { value: '<file>', help: 'verify an exported node, import it and exit' },
+  import: { value: '<file>', help: 'verify and import an exported node, or a folder that --backup wrote, and exit' },
   log: { ...LOG_FLAG, env: 'QUORUMBLE_LOG' },
   record: {
     value: '<file>',
@@ -159,7 +161,7 @@ export const SERVER_FLAGS = {
     help: 'record all inputs of this node to a file; the key is not included'
   },
   replay: { value: '<file>', help: 'replay a recording with the key in the data folder, compare every step and exit' },
-  'open-key': { help: 'remove the passphrase and store the key unencrypted' },
+  'open-key': { help: "remove the passphrase and store every room's key unencrypted" },
   help: HELP_FLAG
 } as const satisfies FlagTable
 
@@ -169,7 +171,7 @@ export const HELP = `Quorumble server: serves the page, relays messages between 
 
 ${formatFlags(SERVER_FLAGS, [
   ['--version', '', 'print the version'],
-  ['', 'QUORUMBLE_PASSPHRASE', 'encrypts the stored key (from this start on), and exported keys and classes'],
+  ['', 'QUORUMBLE_PASSPHRASE', 'encrypts the stored keys (from this start on), and exported keys and classes'],
   ['', 'QUORUMBLE_PASSPHRASE_FILE', 'a file whose first line is the passphrase'],
   ['', 'QUORUMBLE_TURN_SECRET', 'the shared secret of TURN servers that are named without a password'],
   ['', 'QUORUMBLE_TURN_SECRET_FILE', 'a file whose first line is that secret']

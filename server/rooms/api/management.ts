@@ -1,7 +1,9 @@
 /** The parts of a server that its owners' and its operator's requests use. */
 import type { RoomSettings } from '#shared/rooms/roomSettings'
 import type { MadeRoom } from '#shared/rooms/roomsApi'
+import { drawSecret } from '../../data/secretFile.ts'
 import { Downloads } from '../backups/downloads.ts'
+import { Uploads } from '../backups/upload/uploads.ts'
 import { CodeSearch } from '../codeSearch.ts'
 import type { Outcome } from '../refusal.ts'
 import { RoomMaker } from '../roomMaker.ts'
@@ -19,6 +21,9 @@ export class Management {
   readonly maker: RoomMaker
   readonly codes: CodeSearch
   readonly downloads: Downloads
+  readonly uploads: Uploads
+  /** With it, the server proves to a command that it runs on the command's data folder. */
+  readonly runSecret = drawSecret()
 
   constructor(rooms: Rooms, links: MakerLinks, operatorSecret: string) {
     this.rooms = rooms
@@ -27,6 +32,7 @@ export class Management {
     this.maker = new RoomMaker(rooms)
     this.codes = new CodeSearch(rooms)
     this.downloads = new Downloads(rooms)
+    this.uploads = new Uploads(rooms)
   }
 
   get visitorsMakeRooms(): boolean {

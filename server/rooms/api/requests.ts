@@ -12,7 +12,7 @@ import { readRequestBody } from '../../http/requestBody.ts'
 import { sendError, sendJson } from '../../http/responses.ts'
 import type { Reporter } from '../../reporter.ts'
 import { StartError } from '../../startError.ts'
-import { done, refusal } from '../refusal.ts'
+import { done, notHere, refusal } from '../refusal.ts'
 import type { Outcome, Refusal } from '../refusal.ts'
 
 /** The largest request, which has a title and a passphrase. */
@@ -23,6 +23,11 @@ const MIN_REQUEST_ID_LENGTH = 8
 /** With this header, a proxy says that it will try another server if this one answers with status 421. */
 const NEXT_SERVER_HEADER = 'x-quorumble-next-server'
 
+export const NOT_OPERATOR = notHere(
+  403,
+  'not-operator',
+  'This is not the operator’s link of this server. The command quorumble --operator-url prints it.'
+)
 const CROSS_ORIGIN = refusal(403, 'cross-origin', 'Only this server’s own page can manage its rooms. Reload the page.')
 const TOO_LARGE = refusal(413, 'body-too-large', `The request is larger than ${MAX_BODY_BYTES} bytes.`)
 
@@ -80,7 +85,7 @@ export async function answerCall<Call>(
 }
 
 /** Turns the failure of a file or a database into a refusal. Its own message names the server's folders, so it goes to the log. */
-function notStored(error: unknown, report: Reporter): Refusal {
+export function notStored(error: unknown, report: Reporter): Refusal {
   if (!(error instanceof StartError) && typeof (error as NodeJS.ErrnoException).code !== 'string') throw error
   report.warn((error as Error).message)
   const cause = isNoSpace(error) ? 'its disk is full' : 'one of its files cannot be used'

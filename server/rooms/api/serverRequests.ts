@@ -3,7 +3,9 @@ import * as v from 'valibot'
 import type { Continuation, MakerLink, ServerListing } from '#shared/rooms/roomsApi'
 import { freeBytes } from '#platform/server/diskSpace'
 import { teacherSecretIn } from '../../classroom/teacherSecret.ts'
+import { proofOfRun } from '../../data/listening.ts'
 import { isSameSecret } from '../../data/secretFile.ts'
+import { BackupCall, executeBackupCall, isBackupCall } from '../backups/backupRequests.ts'
 import { MAX_MAKER_LINKS } from '../limits.ts'
 import { done, notHere, refusal, UNKNOWN_ROOM } from '../refusal.ts'
 import type { Outcome } from '../refusal.ts'
@@ -12,12 +14,13 @@ import type { RoomSlot } from '../roomSlot.ts'
 import { metricsTokenOf } from '../stored/operatorSecret.ts'
 import type { Maker } from '../stored/roomRecord.ts'
 import type { Management } from './management.ts'
-import { checkTitle, OrderId, Settings } from './requests.ts'
+import { checkTitle, NOT_OPERATOR, OrderId, Settings } from './requests.ts'
 import type { Caller } from './requests.ts'
 
 const RoomName = v.nullable(v.string())
 
 const OperatorCall = v.variant('kind', [
+  BackupCall,
   v.object({ kind: v.literal('list') }),
   v.object({ kind: v.literal('replace-owner-link'), name: RoomName }),
   v.object({ kind: v.literal('download'), name: RoomName, passphrase: v.optional(v.string()) }),
@@ -29,16 +32,12 @@ const OperatorCall = v.variant('kind', [
 
 export const ServerCall = v.variant('kind', [
   v.object({ kind: v.literal('find'), code: v.string() }),
+  v.object({ kind: v.literal('identify'), challenge: v.string() }),
   v.object({ kind: v.literal('terms') }),
   v.object({ kind: v.literal('make'), settings: Settings, requestId: OrderId }),
   OperatorCall
 ])
 
-const NOT_OPERATOR = notHere(
-  403,
-  'not-operator',
-  'This is not the operator’s link of this server. The command quorumble --operator-url prints it.'
-)
 const NO_LINK = notHere(
   403,
   'may-not-make-rooms',
@@ -62,6 +61,7 @@ export async function executeForServer(
   management: Management
 ): Promise<Outcome<unknown>> {
   const { credential, network } = caller
+  if (call.kind === 'identify') return done(proofOfRun(management.runSecret, call.challenge))
   if (call.kind === 'find') return management.codes.find(call.code, network)
   if (call.kind !== 'terms' && call.kind !== 'make')
     return isSameSecret(management.operatorSecret, credential) ? executeForOperator(call, management) : NOT_OPERATOR
@@ -83,6 +83,7 @@ async function executeForOperator(
   management: Management
 ): Promise<Outcome<unknown>> {
   const { links, rooms } = management
+  if (isBackupCall(call)) return executeBackupCall(call, management)
   if (call.kind === 'list') return done(await listServer(management))
   if (call.kind === 'revoke-maker-link') return links.revoke(call.id).then(done)
   if (call.kind === 'add-maker-link') return addLink(call.label, management)

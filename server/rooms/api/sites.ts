@@ -3,12 +3,13 @@ import { STATUS_CODES } from 'node:http'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Duplex } from 'node:stream'
 import type { Registry } from '@prometheus-io/client'
-import { DOWNLOAD_PATH, ROOM_PATH, ROOMS_PATH } from '#shared/rooms/roomsApi'
+import { DOWNLOAD_PATH, ROOM_PATH, ROOMS_PATH, UPLOAD_PATH } from '#shared/rooms/roomsApi'
 import { CORS_HEADERS } from '../../http/cors.ts'
 import { askToReconnect, wantsEvents } from '../../http/eventStreams.ts'
 import { isRelayPath, sendRejection } from '../../http/relayGate.ts'
 import { send, sendJson } from '../../http/responses.ts'
 import type { Site } from '../../http/site.ts'
+import { receivePart } from '../backups/backupRequests.ts'
 import { UNKNOWN_ROOM } from '../refusal.ts'
 import type { Refusal } from '../refusal.ts'
 import type { RoomSlot } from '../roomSlot.ts'
@@ -30,6 +31,7 @@ export function mainSite(management: Management, ofProcess: Registry): Site {
       if (path === '/metrics') await sendMetrics(request, response, management, ofProcess)
       else if (path.startsWith(DOWNLOAD_PATH))
         await management.downloads.send(request, response, path.slice(DOWNLOAD_PATH.length))
+      else if (path === UPLOAD_PATH && request.method === 'POST') await receivePart(request, response, management)
       else if (path === ROOMS_PATH && request.method === 'POST')
         await answerCall({ request, response, report: main.report }, ServerCall, (call, caller) =>
           executeForServer(call, caller, management)

@@ -11,13 +11,13 @@ import { drawSecret } from '../../data/secretFile.ts'
 import { INERT_POLICY, SECURITY_HEADERS } from '../../http/responses.ts'
 import { StartError } from '../../startError.ts'
 import { sendRefusal } from '../api/requests.ts'
-import { done, notHere, refusal, UNKNOWN_ROOM } from '../refusal.ts'
+import { done, notHere, refusal, RefusalError, UNKNOWN_ROOM } from '../refusal.ts'
 import type { Outcome, Refusal } from '../refusal.ts'
 import type { Rooms } from '../rooms.ts'
 import type { RoomSlot } from '../roomSlot.ts'
 import { attachmentOf } from './attachment.ts'
 import { openRoomBackup } from './roomBackup.ts'
-import { accessToRoom, RoomGoneError } from './storeAccess.ts'
+import { accessToRoom } from './storeAccess.ts'
 
 /** How long a ticket is valid. The page uses it at once. */
 const TICKET_MS = 60_000
@@ -123,7 +123,7 @@ export class Downloads {
 
 /** Logs the cause. It names the server's folders, so only the operator is told it. */
 function refusalFor(error: unknown, { group, slot }: Entry): Refusal {
-  if (error instanceof RoomGoneError) return error.refusal
+  if (error instanceof RefusalError) return error.refusal
   if (!(error instanceof StartError || error instanceof StoreError)) throw error
   slot.report.warn(`The room cannot be backed up. ${error.message}`)
   return group === 'operator' ? { ...UNREADABLE, message: error.message } : UNREADABLE

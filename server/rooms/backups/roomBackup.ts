@@ -14,8 +14,8 @@ import { ClassFile } from '../../classroom/classFile.ts'
 import { unlockServerKey } from '../../data/serverKey.ts'
 import type { KeyOptions } from '../../data/serverKey.ts'
 import { StartError } from '../../startError.ts'
-import { refusal } from '../refusal.ts'
-import { publicKeyIn, RoomGoneError } from './storeAccess.ts'
+import { refusal, RefusalError } from '../refusal.ts'
+import { publicKeyIn } from './storeAccess.ts'
 import type { StoreAccess } from './storeAccess.ts'
 
 /** A batch ends at this size, which bounds what a stalled reader keeps in memory. */
@@ -79,7 +79,7 @@ class HistoryBatches {
   }
 
   async readFrom(store: NodeStore): Promise<void> {
-    if ((await publicKeyIn(store)) !== this.#publicKey) throw new RoomGoneError(NEW_CHAIN)
+    if ((await publicKeyIn(store)) !== this.#publicKey) throw new RefusalError(NEW_CHAIN)
     this.#store = store
     const deadline = performance.now() + BATCH_MS
     let bytes = 0

@@ -7,22 +7,12 @@ import { hasDatabase } from '#platform/server/levelStore'
 import { storeDirectory } from '../../data/dataDirectory.ts'
 import { openStoreIn } from '../../data/openStore.ts'
 import { refuseUnfinishedImport } from '../../data/unfinishedImport.ts'
-import { DamageError, StartError } from '../../startError.ts'
-import type { Refusal } from '../refusal.ts'
+import { DamageError } from '../../startError.ts'
+import { RefusalError } from '../refusal.ts'
 import type { RoomSlot } from '../roomSlot.ts'
 
 /** The room can neither wake nor stop until `work` has ended. The store's key may still be locked. */
 export type StoreAccess = <T>(work: (store: NodeStore) => Promise<T>) => Promise<T>
-
-/** The room has been deleted or has another chain, or the server is stopping. */
-export class RoomGoneError extends StartError {
-  readonly refusal: Refusal
-
-  constructor(refusal: Refusal) {
-    super(refusal.message)
-    this.refusal = refusal
-  }
-}
 
 /** For a folder in which no node runs. */
 export const accessToFolder =
@@ -40,11 +30,12 @@ export const accessToFolder =
     }
   }
 
+/** The access throws a `RefusalError` once the room has been deleted, or the server is stopping. */
 export const accessToRoom =
   (slot: RoomSlot): StoreAccess =>
   async work => {
     const outcome = await slot.exclusively(room => (room?.withStore ?? accessToFolder(slot.folder))(work))
-    if (!outcome.ok) throw new RoomGoneError(outcome)
+    if (!outcome.ok) throw new RefusalError(outcome)
     return outcome.value
   }
 

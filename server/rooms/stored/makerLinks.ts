@@ -11,20 +11,30 @@ import { drawSecret, isSameSecret } from '../../data/secretFile.ts'
 /** The version that is written. */
 const LINKS_VERSION = 1
 
-const StoredLink = v.object({ id: v.string(), label: v.string(), secret: v.string(), createdAt: Finite })
+export const StoredLink = v.object({ id: v.string(), label: v.string(), secret: v.string(), createdAt: Finite })
 export type StoredLink = v.InferOutput<typeof StoredLink>
 const LinksFile = v.object({ version: v.literal(LINKS_VERSION), links: v.array(StoredLink) })
 
+const pathIn = (dataDirectory: string): string => join(dataDirectory, 'maker-links.json')
+
+/** Writes to one folder must take turns. */
+export async function writeMakerLinks(dataDirectory: string, links: readonly StoredLink[]): Promise<void> {
+  const path = pathIn(dataDirectory)
+  await ignoreFileInGit(path)
+  await writeAtomically(path, `${JSON.stringify({ version: LINKS_VERSION, links })}\n`, PRIVATE_MODE)
+}
+
 export class MakerLinks {
-  readonly #path: string
+  readonly #dataDirectory: string
   #links: readonly StoredLink[]
   #written: Promise<unknown> = Promise.resolve()
 
   /** @throws DamageError */
   constructor(dataDirectory: string) {
-    this.#path = join(dataDirectory, 'maker-links.json')
+    this.#dataDirectory = dataDirectory
     this.#links =
-      readStoredFile(this.#path, 'the links that make rooms', text => parseJson(LinksFile, text))?.links ?? []
+      readStoredFile(pathIn(dataDirectory), 'the links that make rooms', text => parseJson(LinksFile, text))?.links ??
+      []
   }
 
   get all(): readonly StoredLink[] {
@@ -49,8 +59,7 @@ export class MakerLinks {
   #change(edit: (links: readonly StoredLink[]) => StoredLink[]): Promise<void> {
     const change = this.#written.then(async () => {
       const links = edit(this.#links)
-      await ignoreFileInGit(this.#path)
-      await writeAtomically(this.#path, `${JSON.stringify({ version: LINKS_VERSION, links })}\n`, PRIVATE_MODE)
+      await writeMakerLinks(this.#dataDirectory, links)
       this.#links = links
     })
     this.#written = change.catch(() => undefined)

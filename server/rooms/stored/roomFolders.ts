@@ -73,6 +73,12 @@ export class RoomFolders {
     await syncFolderIfPossible(this.#parent)
   }
 
+  /** Returns the path for a temporary file on the rooms' disk, which the next start deletes. */
+  async scratchFile(id: string): Promise<string> {
+    await mkdir(this.#parent, { recursive: true, mode: 0o700 })
+    return this.pathOf(`${UNFINISHED_PREFIX}${id}.part`)
+  }
+
   /** The room must be closed. */
   async remove(name: string): Promise<void> {
     const remains = this.pathOf(UNFINISHED_PREFIX + name)

@@ -1,7 +1,7 @@
 /** Sends the page's requests about rooms to its server. */
 import type { ApiResult } from '#shared/apiResult'
 import { CREDENTIAL_HEADER } from '#shared/apps/apps'
-import { ROOM_PATH, ROOMS_PATH } from '#shared/rooms/roomsApi'
+import { ROOM_PATH, ROOMS_PATH, UPLOAD_PATH } from '#shared/rooms/roomsApi'
 import type { OwnerCalls, OwnerRequest, RoomInfo, ServerCalls, ServerRequest } from '#shared/rooms/roomsApi'
 import { roomsClientText } from '../i18n/rooms/roomsClient.ts'
 
@@ -23,6 +23,19 @@ export const askServer = <Request extends ServerRequest>(
   secret: string,
   call: Request
 ): Promise<ApiResult<ServerCalls[Request['kind']]['reply']>> => post(new URL(`.${ROOMS_PATH}`, server), secret, call)
+
+/** @param secret the operator's */
+export const sendUploadPart = (
+  server: URL,
+  secret: string,
+  { id, offset }: { id: string; offset: number },
+  body: Blob
+): Promise<ApiResult<null>> =>
+  request(new URL(`.${UPLOAD_PATH}?id=${id}&offset=${offset}`, server), {
+    method: 'POST',
+    body,
+    headers: { [CREDENTIAL_HEADER]: secret }
+  })
 
 function post<Reply>(url: URL, secret: string, call: object): Promise<ApiResult<Reply>> {
   // No page of another origin can send `x-requested-with`.

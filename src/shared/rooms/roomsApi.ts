@@ -11,6 +11,12 @@ export const ROOM_PATH = '/api/room'
 export const ROOMS_PATH = '/api/rooms'
 /** Below the server's address, and followed by a ticket. A GET returns a backup. */
 export const DOWNLOAD_PATH = '/api/rooms/download/'
+/** Below the server's address. A POST with the operator's secret and the query `id` and `offset` takes a part of a backup. */
+export const UPLOAD_PATH = '/api/rooms/upload'
+/** The largest part of an upload. nginx accepts it by default, and a slow line sends it before the request's time is up. */
+export const UPLOAD_PART_BYTES = 500_000
+/** The largest backup that can be uploaded, which is the most that a room may hold. */
+export const MAX_UPLOAD_BYTES = 5_000_000_000
 
 /** The code of the 404 with which every path of an unknown, deleted or expired room answers. */
 export const NO_SUCH_ROOM = 'no-such-room'
@@ -55,6 +61,13 @@ export interface MadeRoom {
 export interface Download {
   /** Relative to the server's address. */
   path: string
+}
+
+export interface RestoreProgress {
+  /** From 0 to 1. */
+  fraction: number
+  /** Null until the room exists. */
+  room: MadeRoom | null
 }
 
 /** One row of the operator's screen. */
@@ -140,6 +153,12 @@ export interface OperatorCalls {
   download: Call<{ name: string | null; passphrase?: string }, Download>
   delete: Call<{ name: string }, null>
   continue: Call<{ name: string | null; how: Continuation }, null>
+  'begin-upload': Call<{ bytes: number }, { id: string }>
+  /** Starts to make a room of a complete upload. After a refusal, it can be repeated without another upload. */
+  restore: Call<{ id: string; passphrase: string }, RestoreProgress>
+  /** It is refused if the restore has failed. */
+  'restore-progress': Call<{ id: string }, RestoreProgress>
+  'discard-upload': Call<{ id: string }, null>
   'add-maker-link': Call<{ label: string }, MakerLink>
   /** The rooms that the link has made stay, but their owners can start no others. */
   'revoke-maker-link': Call<{ id: string }, null>

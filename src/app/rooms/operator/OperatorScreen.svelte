@@ -5,6 +5,7 @@
   import { roomsPageText } from '#app/i18n/rooms/roomsPage'
   import CopyField from '../CopyField.svelte'
   import { heldSecret } from '../heldSecrets.ts'
+  import RestoreRoom from '../RestoreRoom.svelte'
   import { ROOMS_HREFS } from '../roomsRoutes.ts'
   import MakerLinks from './MakerLinks.svelte'
   import RoomDialog from './RoomDialog.svelte'
@@ -50,6 +51,7 @@
     <MakerLinks links={makerLinks} {watch} />
     <!-- The tools that an operator rarely needs, each folded away. -->
     <div class="stack far">
+      <RestoreRoom {server} {secret} onrestored={() => watch.refresh()} onchoose={name => (managedName = name)} />
       <details class="card">
         <summary><strong>{text.metrics.heading}</strong></summary>
         <CopyField label={text.metrics.token} value={metricsToken}>
