@@ -40,7 +40,6 @@ it('restores an owner’s encrypted backup under the room’s old name, and only
   await operator.getByRole('status').filter({ hasText: 'Systems <b>101</b>' }).waitFor()
   expect(await audit(operator, 'a restored room')).toEqual([])
   expect(await operator.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(375)
-  await operator.screenshot({ path: '/tmp/bk_phone.png', fullPage: true }) // SHOT
 
   await press(operator, 'Choose how it continues')
   await press(operator, 'Force a restart…')

@@ -42,9 +42,11 @@ it('sends no secret to another program that has taken the port', async () => {
   const server = await serveRooms()
   await server.stop()
   const received: string[] = []
-  const other = createServer(async (request, response) => {
-    received.push(JSON.stringify(request.headers) + (await text(request)))
-    response.end(JSON.stringify('a'.repeat(22)))
+  const other = createServer((request, response) => {
+    void text(request).then(body => {
+      received.push(JSON.stringify(request.headers) + body)
+      response.end(JSON.stringify('a'.repeat(22)))
+    })
   })
   await new Promise<void>(resolve => other.listen(server.port, '127.0.0.1', resolve))
   onTestFinished(() => void other.close())

@@ -43,18 +43,19 @@ async function furnish(room, mark: string, keyNumber: number) {
   return { ...room, mark, cookie, credentials, parameters, markers: [...credentials, ...names] }
 }
 
-/** Every kind of a call, with all the fields that any kind needs. */
+/** Every kind of a call that needs a secret, with all the fields that any kind needs. */
 const kindsOf = (schema): string[] =>
   schema.options.flatMap(option => (option.type === 'variant' ? kindsOf(option) : option.entries.kind.literal))
 const callsOf = (schema, name: string | null) =>
   kindsOf(schema)
-    .filter(kind => kind !== 'find')
+    .filter(kind => kind !== 'find' && kind !== 'identify')
     .map(kind => ({
       kind,
       name: name ?? 'main',
       title: 'Taken',
       label: 'Taken',
       id: 'x',
+      bytes: 1,
       how: 'new-chain',
       settings: { title: 'Taken' },
       requestId: 'a long request id'
