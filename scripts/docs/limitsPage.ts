@@ -8,6 +8,7 @@ const CORE = 'src/core/limits.ts'
 const QUESTIONS = 'src/shared/classroom/classQuestions.ts'
 const CONTEST = 'src/shared/contest/contest.ts'
 const APPS = 'src/shared/apps/apps.ts'
+const DOWNLOADS = 'server/rooms/backups/downloads.ts'
 const MEME_TEXT = 'src/core/memeFormat/memeText.ts'
 const ROOMS = 'server/rooms/limits.ts'
 const WORKBENCH = 'src/shared/workbench/workbench.ts'
@@ -205,6 +206,8 @@ could sign a vote that conflicts with an earlier one.
 | Simulated students in a visitor's room | ${limit(ROOMS, 'FOR_VISITORS.maxSimulatedStudents')} | No more can be added. |
 | Simulated students and bots in all rooms | ${limit(ROOMS, 'MAX_SIMULATED_NODES')}, on ${limit(ROOMS, 'MAX_STUDENT_THREADS')} threads, which rooms do not share | The teacher's screen says how many the class can have for now. |
 | Size of a room | ${limit(ROOMS, 'DEFAULT_ROOM_BYTES')} or \`--room-disk\`, and ${limit(ROOMS, 'FOR_VISITORS.maxBytes')} for a visitor's. The main room has no limit | The room makes no more blocks, and loses nothing. WebSockets, transactions and commands for applications get 507, with \`room-too-large\`. Reading, the teacher's results, download and deletion still work. |
+| Backups that are being downloaded | ${limit(DOWNLOADS, 'MAX_DOWNLOADS')} each for the operator, for owners and for visitors, of which ${limit(DOWNLOADS, 'MAX_DOWNLOADS_PER_ROOM')} of one room | The answer is 503, with \`busy\`. |
+| An uploaded backup | ${limit('src/shared/rooms/roomsApi.ts', 'MAX_UPLOAD_BYTES')}, kept for ${limit('server/rooms/backups/upload/uploads.ts', 'ABANDONED_AFTER_MS')} without a request | Restore a larger one with \`--import\`. An abandoned upload is deleted. |
 | Free disk space | At least ${limit(ROOMS, 'MIN_FREE_BYTES')} | No room is made, and visitors' rooms stop in the same way, with \`disk-low\`. |
 
 All rooms together may use three quarters of the TCP connections for WebSockets, and half of them for open requests. Of

@@ -1,6 +1,6 @@
 /** Makes each request and each new socket wait for its room's turn, and refuses those beyond the room's share. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { ROOMS_PATH } from '#shared/rooms/roomsApi'
+import { DOWNLOAD_PATH, ROOMS_PATH, UPLOAD_PATH } from '#shared/rooms/roomsApi'
 import { CORS_HEADERS } from '../../http/cors.ts'
 import { askToReconnect, wantsEvents } from '../../http/eventStreams.ts'
 import { sendRefusedUpgrade } from '../../http/relayGate.ts'
@@ -20,7 +20,8 @@ const TOO_MANY_REQUESTS = refusal(
 )
 
 /** The operator and the monitoring must get through while the main room is flooded. */
-const SERVER_PATHS = new Set([ROOMS_PATH, '/metrics', '/healthz'])
+const SERVER_PATHS = new Set([ROOMS_PATH, UPLOAD_PATH, '/metrics', '/healthz'])
+const isServerPath = (path: string): boolean => SERVER_PATHS.has(path) || path.startsWith(DOWNLOAD_PATH)
 
 /** A response or a socket. */
 interface Closable {
@@ -62,7 +63,7 @@ export function limitedSite(site: Site, room: Tenant | null, budget: Budget): Si
   return {
     ...site,
     async answer(request, response, path) {
-      const own = room?.name === null && SERVER_PATHS.has(path) ? null : allowance()
+      const own = room?.name === null && isServerPath(path) ? null : allowance()
       const isAdmitted = await admit(request, response, own?.work ?? budget.ownWork, own?.requests)
       return !isAdmitted || site.answer(request, response, path)
     },

@@ -15,7 +15,7 @@ export const DOWNLOAD_PATH = '/api/rooms/download/'
 export const UPLOAD_PATH = '/api/rooms/upload'
 /** The largest part of an upload. nginx accepts it by default, and a slow line sends it before the request's time is up. */
 export const UPLOAD_PART_BYTES = 500_000
-/** The largest backup that can be uploaded, which is the most that a room may hold. */
+/** The largest backup that can be uploaded, which is what a room may hold by default. */
 export const MAX_UPLOAD_BYTES = 5_000_000_000
 
 /** The code of the 404 with which every path of an unknown, deleted or expired room answers. */
