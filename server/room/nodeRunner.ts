@@ -147,7 +147,8 @@ export class NodeRunner {
       node,
       pool: this.students,
       isClassRunning: () => classroom.isRunning(node),
-      hasBrowser: () => gate.hasBrowser
+      hasBrowser: () => gate.hasBrowser,
+      report: this.#host.report
     })
   }
 

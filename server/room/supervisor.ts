@@ -11,6 +11,7 @@ import { isStorageFailing, StorageReporter } from '../notices/storageReporter.ts
 import { ClockReporter } from '../notices/clockReporter.ts'
 import { TreasuryReporter } from '../notices/treasuryReporter.ts'
 import type { ServerNode } from '../node/serverNode.ts'
+import { startWatching } from '../node/watchTimer.ts'
 import type { Reporter } from '../reporter.ts'
 
 /** How often the room's status is read. */
@@ -41,7 +42,7 @@ export function supervise(
   const storageReporter = new StorageReporter(options.dataDirectory)
   let storageFailedAt = -Infinity
   const notices = [new TreasuryReporter(status => awaitsFamilyChange(status, options)), new ClockReporter()]
-  const timer = setInterval(() => {
+  const watch = (): void => {
     const status = node.status()
     for (const line of storageReporter.update(status, node.storeFailure ?? null)) report.warn(line)
     if (isStorageFailing(status)) storageFailedAt = performance.now()
@@ -50,7 +51,8 @@ export function supervise(
     if (status.paused !== null && isStallDeliberate()) return
     for (const line of pauseReporter.update(status)) report.info(line)
     for (const line of notices.flatMap(notice => notice.update(status))) report.info(line)
-  }, WATCH_MS)
+  }
+  const timer = startWatching(watch, WATCH_MS, report)
   return {
     [Symbol.dispose]() {
       clearInterval(timer)

@@ -13,6 +13,9 @@ const SERVER_SHARE = 10
 /** The most addresses whose wrong codes are remembered. The oldest is forgotten first. */
 const MAX_ADDRESSES = 10_000
 
+/** The most wrong codes that are remembered. It covers the classes that are held on other servers at one time. */
+const MAX_MISSED_CODES = 1000
+
 const UNKNOWN_CODE = notHere(404, 'unknown-code', 'No class has this code. Compare it with the one on the projector.')
 const RATIONED = refusal(
   429,
@@ -46,6 +49,8 @@ export class CodeSearch {
   readonly #rooms: Rooms
   readonly #ofServer = new Allowance(SERVER_SHARE)
   readonly #ofAddress = new Map<string, Allowance>()
+  /** Repeating one of these is no new guess. A whole hall does so if its room is on the next server behind the proxy. */
+  readonly #missed = new Set<string>()
 
   constructor(rooms: Rooms) {
     this.#rooms = rooms
@@ -54,16 +59,27 @@ export class CodeSearch {
   async find(typed: string, network: string): Promise<Outcome<{ name: string | null }>> {
     const code = normaliseCode(typed)
     if (code.length !== CODE_LENGTH) return UNKNOWN_CODE
-    const allowances = [this.#ofServer, this.#ofAddress.getOrInsertComputed(network, () => new Allowance(1))]
-    if (this.#ofAddress.size > MAX_ADDRESSES) this.#ofAddress.delete(this.#ofAddress.keys().next().value!)
+    const allowances = this.#missed.has(code) ? [] : [this.#ofServer, this.#allowanceOf(network)]
     // The right code is refused too, or the refusal would tell a guesser that the guess was wrong.
     if (allowances.some(({ isSpent }) => isSpent)) return RATIONED
     // A guess counts before it is checked, or many at once would all pass.
     for (const allowance of allowances) allowance.spend(1)
     const slots = this.#rooms.all
     const found = slots[(await readEach(slots, groupOf)).findIndex(group => group.code === code)]
-    if (found === undefined) return UNKNOWN_CODE
+    if (found === undefined) {
+      forgetOldest(this.#missed.add(code), MAX_MISSED_CODES)
+      return UNKNOWN_CODE
+    }
     for (const allowance of allowances) allowance.spend(-1)
     return done({ name: found.name })
   }
+
+  #allowanceOf(network: string): Allowance {
+    forgetOldest(this.#ofAddress, MAX_ADDRESSES)
+    return this.#ofAddress.getOrInsertComputed(network, () => new Allowance(1))
+  }
+}
+
+function forgetOldest(entries: Set<string> | Map<string, unknown>, max: number): void {
+  if (entries.size > max) entries.delete(entries.keys().next().value!)
 }

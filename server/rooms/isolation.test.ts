@@ -175,8 +175,11 @@ it('leads a code to its room, awake or asleep, and rations wrong ones for each a
   expect((await find(code)).body).toEqual({ name: room.name })
   expect(await room.listing()).toMatchObject({ state: 'asleep' })
 
+  // A whole hall may type one code that belongs to another server.
+  for (let student = 0; student < 700; student++) expect((await find(old)).status).toBe(404)
   let wrong = 0
-  while ((await find(old)).status === 404) wrong++
+  while ((await find(String(10_000_000 + wrong))).status === 404) wrong++
+  expect(wrong).toBeGreaterThan(600)
   expect(wrong).toBeLessThanOrEqual(640)
   expect((await find(code)).body.code).toBe('too-many-codes')
   expect((await find(code, '192.0.2.2')).body).toEqual({ name: room.name })

@@ -12,6 +12,8 @@ import type { AgentView } from '#shared/views/agents'
 import { botName } from '#shared/social/bots'
 import type { PracticeNodesView } from '#shared/social/bots'
 import { AwakeClock } from '#node/awakeClock'
+import { startWatching } from '../../node/watchTimer.ts'
+import type { Reporter } from '../../reporter.ts'
 import type { ServerSimulatedNodes } from './simulatedNodes.ts'
 import type { ServerNode } from '../../node/serverNode.ts'
 
@@ -48,6 +50,7 @@ interface ServerBotsInit {
   isClassRunning: () => boolean
   /** Only a page keeps the nodes running. Other servers, agents and miners may never disconnect. */
   hasBrowser: () => boolean
+  report: Reporter
 }
 
 export class ServerBots {
@@ -58,10 +61,11 @@ export class ServerBots {
   readonly #awake = new AwakeClock(2 * WATCH_MS)
   /** When a browser was last connected or no node ran, as a reading of `#awake`. */
   #visitedAt = 0
-  readonly #timer = setInterval(() => this.#watch(), WATCH_MS)
+  readonly #timer: NodeJS.Timeout
 
   constructor(init: ServerBotsInit) {
     this.init = init
+    this.#timer = startWatching(() => this.#watch(), WATCH_MS, init.report)
   }
 
   /** Whether the room's rules and this server's recovery mode allow bots. */

@@ -14,6 +14,7 @@ import { toHex } from '#core/encoding/bytes'
 import { MAX_SIMULATED_STUDENTS } from '#classHost/runtime/simulatedClass'
 import type { SimulatedNodes } from '#classHost/runtime/simulatedClass'
 import type { ServerNode } from '../../node/serverNode.ts'
+import { startWatching } from '../../node/watchTimer.ts'
 import type { StudentThread, StudentThreadEvents, FromThread, StudentRoom, ToThread } from './threadMessages.ts'
 import { DepartedStudents } from './departedStudents.ts'
 import { StoredBots } from './storedBots.ts'
@@ -95,7 +96,7 @@ export class ServerSimulatedNodes implements SimulatedNodes {
     const { height, quorum } = init.node.status()
     this.#storedBots = new StoredBots(init.folder, init.report)
     this.#departed = new DepartedStudents(init.folder, height)
-    this.#timer = setInterval(() => this.#watch(), WATCH_MS)
+    this.#timer = startWatching(() => this.#watch(), WATCH_MS, init.report)
     // After a crash, do not wait for a pause that is certain to come.
     if (this.#departedVoters().length > quorum.validators - quorum.needed) this.#recall()
   }
