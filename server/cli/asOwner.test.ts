@@ -90,6 +90,22 @@ describe.skipIf(rootProblem() !== null)('root in a service’s data folder', () 
     await run(SERVICE, 1)
   })
 
+  it('backs the service up while it runs and while it is stopped, and restores it into its empty folder', async () => {
+    const folder = path('root/backup')
+    const server = await serve(SERVICE, 1)
+    const online = await launch(ROOT, '--backup', folder)
+    expect(await online.ended, online.output).toBe(0)
+    await server.stop()
+    expect(await (await launch(ROOT, '--backup', folder)).ended).toBe(0)
+    expect([filesOfRoot(), lstatSync(join(folder, 'main.node')).uid]).toEqual([[], ROOT])
+    renameSync(path('service/data'), path('root/old'))
+    mkdirSync(path('service/data'))
+    chownSync(path('service/data'), SERVICE, SERVICE)
+    expect(await (await launch(ROOT, '--import', folder)).ended).toBe(0)
+    expect(filesOfRoot()).toEqual([])
+    await run(SERVICE, 1, '--re-anchor')
+  })
+
   it('gives back the files of a folder that is hidden from its owner, even after a kill, and no others', async () => {
     for (const name of ['linked', 'named twice']) writeFileSync(path(`root/${name}`), '')
     symlinkSync(path('root'), path('service/data/link'))

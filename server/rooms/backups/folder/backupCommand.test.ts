@@ -78,6 +78,13 @@ it('reports a damaged room, keeps its earlier file, saves the rest and exits wit
   expect(readdirSync(join(data, 'rooms'))).toEqual([added.name])
 })
 
+it('runs one backup of a server at a time', async () => {
+  const server = await serveRooms()
+  const target = scratchFolder()
+  const outcomes = await Promise.all([1, 2].map(() => backUp(server.data, target).catch(String)))
+  expect(outcomes.toSorted()).toEqual([expect.stringContaining('1 of 1'), expect.stringContaining('Another backup')])
+})
+
 it('uses the command’s passphrase if the running server has none', async () => {
   const server = await serveRooms()
   const target = scratchFolder()

@@ -1,9 +1,12 @@
 /** The `--backup` command, which saves every room of a data folder, whether or not its server is running. */
 import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
 import { plural } from '#core/text/quantities'
 import { describeWriteFailure, writePrivateFile } from '#platform/server/atomicFile'
 import { isNoSpace } from '#platform/server/diskSpace'
+import { lockFolder } from '#platform/server/levelDatabase'
+import type { Unlock } from '#platform/server/levelDatabase'
 import { storeDirectory } from '../../../data/dataDirectory.ts'
 import type { ServerOptions } from '../../../serverOptions.ts'
 import { PassphraseError, StartError } from '../../../startError.ts'
@@ -29,6 +32,8 @@ export async function backUpServer(options: ServerOptions, target: string): Prom
   }
   await refuseEmpty(dataDirectory)
   await folder.refuseInside(dataDirectory)
+  await using resources = new AsyncDisposableStack()
+  resources.defer(await lockBackups(dataDirectory))
   await using source = await openBackupSource(options)
   const plan = await source.plan()
   const moved = await folder.prepare(plan.serverId, plan.names).catch(refuseTarget)
@@ -44,6 +49,12 @@ export async function backUpServer(options: ServerOptions, target: string): Prom
   if (tally.failed === 0) return notes.join(' ')
   throw new StartError([...notes, 'A room that has failed keeps its earlier backup, if it has one.'].join(' '))
 }
+
+/** Two runs could mix their drafts of one file. The lock is in the data folder, because the target may be a network drive. */
+const lockBackups = (dataDirectory: string): Promise<Unlock> =>
+  lockFolder(join(dataDirectory, 'backing-up')).catch(() => {
+    throw new StartError(`Another backup of ${dataDirectory} is running. Wait until it has finished.`)
+  })
 
 async function refuseEmpty(dataDirectory: string): Promise<void> {
   // A folder that cannot be read is reported later, with its remedy.
