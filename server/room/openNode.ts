@@ -19,6 +19,7 @@ import { NodeRuntime } from '#node/runtime/nodeRuntime'
 import type { RuntimeOptions } from '#node/runtime/nodeRuntime'
 import { createNodeVerifier } from '#node/runtime/driver/signatureVerifier'
 import { createNodeFastVerifier, nodeFastSign } from '#platform/crypto/nodeFast'
+import { createServerProbe } from '#platform/libp2p/serverProbe'
 import { systemClock } from '#platform/systemClock'
 import { createRelayNetwork } from '#platform/server/relayNode'
 import { createServerComputeThread } from '../threads/computeThread.ts'
@@ -109,6 +110,7 @@ export async function openNode(
     network: wrapNetwork(network),
     identity,
     genesis: genesisBytes,
+    ...(room && { serverProbe: createServerProbe(room.relays, networkId) }),
     role: options.role,
     isRelay: true,
     isRestored: guard?.isRestored === true,

@@ -9,6 +9,7 @@ import type { RoomOptions } from '../serverOptions.ts'
 import { PauseReporter } from '../notices/pauseReporter.ts'
 import { isStorageFailing, StorageReporter } from '../notices/storageReporter.ts'
 import { ClockReporter } from '../notices/clockReporter.ts'
+import { JoinedRoomReporter } from '../notices/joinedRoomReporter.ts'
 import { TreasuryReporter } from '../notices/treasuryReporter.ts'
 import type { ServerNode } from '../node/serverNode.ts'
 import { startWatching } from '../node/watchTimer.ts'
@@ -41,7 +42,11 @@ export function supervise(
   const pauseReporter = new PauseReporter({ hasJoined: options.join !== null })
   const storageReporter = new StorageReporter(options.dataDirectory)
   let storageFailedAt = -Infinity
-  const notices = [new TreasuryReporter(status => awaitsFamilyChange(status, options)), new ClockReporter()]
+  const notices = [
+    new TreasuryReporter(status => awaitsFamilyChange(status, options)),
+    new ClockReporter(),
+    new JoinedRoomReporter()
+  ]
   const watch = (): void => {
     const status = node.status()
     for (const line of storageReporter.update(status, node.storeFailure ?? null)) report.warn(line)

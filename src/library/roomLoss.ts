@@ -28,9 +28,13 @@ export function checkpointFailure({ slices }: Update): ApiFailure | null {
   return cause === undefined ? null : { ok: false, code, message: `${cause(checkpoint.height)} ${REMEDY}` }
 }
 
+/** Whether a connection's state or a failure's code says that the server no longer has the node's room. */
+export const isRoomGone = (code: string): boolean => code === 'room-replaced' || code === 'no-such-room'
+
 /** Returns the failure of a node that cannot follow its room, however long the caller waits. */
 export function roomLoss({ connection, divergence, reason, reasonCode }: Status): ApiFailure | null {
-  if (connection?.state === 'room-replaced') return { ok: false, code: connection.state, message: connection.message }
+  if (connection && isRoomGone(connection.state))
+    return { ok: false, code: connection.state, message: connection.message }
   if (divergence === 'rules') return { ok: false, code: 'diverged', message: NEWER_RULES }
   if (reasonCode === 'fork') return { ok: false, code: 'fork', message: reason }
   return divergence === 'chain' ? { ok: false, code: 'diverged', message: OTHER_CHAIN } : null

@@ -89,7 +89,14 @@ export interface NetworkInfo {
 }
 
 /** What a room's server says over HTTP. With `full` it refuses WebSockets. `silent` is a timeout, and `unreachable` any other failure. */
-export type ServerAnswer = 'same-room' | 'full' | 'other-room' | 'silent' | 'unreachable'
+export type ServerAnswer =
+  | 'same-room'
+  | 'full'
+  | 'other-room'
+  | 'room-unavailable'
+  | 'no-such-room'
+  | 'silent'
+  | 'unreachable'
 
 /** Asks a room's servers which room they host, to explain why a node has no link to them. */
 export interface ServerProbe {

@@ -5,6 +5,8 @@ type StartCode =
   | 'bad-address'
   | 'server-unreachable'
   | 'not-a-server'
+  | 'no-such-room'
+  | 'room-unavailable'
   | 'password-needed'
   | 'newer-room'
   | 'other-room'

@@ -27,7 +27,7 @@ export const MINE_HELP = `Runs a miner without a browser. It stores plots on dis
 ${formatFlags(MINE_FLAGS)}
 
 Required settings: PlotDirectory, PlotMetadataPath, NodeAddress, PrivateKeyPath and NetworkId, and NodePort unless
-NodeAddress is a URL or includes the port.
+NodeAddress is a URL or includes the port. NodeAddress can be a room's address, such as https://class.example/r/<name>/.
 Optional settings, with their defaults: MaxConcurrentProofs (1), ProofGenerationTimeoutSeconds (60),
 ConnectionRetryIntervalSeconds (5), MaxConnectionRetries (10) and EnablePerformanceMonitoring (true).
 MaxConcurrentProofs, ProofGenerationTimeoutSeconds and EnablePerformanceMonitoring can be changed while the miner runs.`

@@ -6,6 +6,7 @@ import { randomInt } from 'node:crypto'
 import { unwatchFile, watchFile } from 'node:fs'
 import { mkdir, rm } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
+import { NO_SUCH_ROOM } from '#shared/rooms/roomsApi'
 import type { SpaceView } from '#shared/space'
 import { defaultName } from '#agent/names'
 import type { NodeRuntime } from '#node/runtime/nodeRuntime'
@@ -45,7 +46,7 @@ const JITTER_PERCENT = 20
 const loadSettings = async (file: string): Promise<MinerSettings> => readMinerSettings(await readTextFile(file), file)
 
 /**
- * Retries `attempt` after a StartError, with exponential backoff and jitter.
+ * Retries `attempt` after a StartError, with exponential backoff and jitter. A room that does not exist is not waited for.
  * @throws StartError if the last attempt fails
  */
 export async function retryWithBackoff<T>(
@@ -57,7 +58,8 @@ export async function retryWithBackoff<T>(
     try {
       return await attempt()
     } catch (error) {
-      if (!(error instanceof StartError) || failures >= maxConnectionRetries) throw error
+      const mayPass = error instanceof StartError && (error as { code?: string }).code !== NO_SUCH_ROOM
+      if (!mayPass || failures >= maxConnectionRetries) throw error
       const wait = Math.min(MAX_RETRY_DELAY_MS, connectionRetryIntervalSeconds * 1000 * 2 ** failures)
       const ms = Math.round(wait * (1 - randomInt(JITTER_PERCENT) / 100))
       printError(

@@ -4,6 +4,7 @@
  */
 import type { FailureCode } from '#shared/failureCodes'
 import { passwordHeaders, takePassword, withoutPassword } from '#shared/proxyPassword'
+import { roomRefusalIn } from '#shared/rooms/roomRefusal'
 import { isTemporaryStatus, relaysSeenFrom, serverFolder, serverVersionOf } from '#shared/serverUrl'
 import { fromHex, toHex } from '#core/encoding/bytes'
 import { decodeGenesis } from '#core/chain/genesis'
@@ -11,6 +12,7 @@ import { newerRulesOf } from '#core/chain/newerRules'
 import { familyModule } from '#core/families/registry'
 import { networkIdOf } from '#core/crypto/signing'
 import { RULES_VERSION } from '#core/state/version'
+import { printable } from '#core/text/printable'
 import { mayNeedPermission } from './browserRules.ts'
 
 /** Timeout of one request. A starting server responds at once, with 503, but TLS on slow Wi-Fi takes 9 to 12 s. */
@@ -46,14 +48,13 @@ export interface Room {
  *   room
  * @param version this node's release
  * @param signal ends the attempt
- * @throws JoinError if the server is unreachable, is not a Quorumble server, hosts a room with
+ * @throws JoinError if the server is unreachable, is not a Quorumble server, refuses the room, hosts one with
  *   newer rules or an unknown family or mode, or no longer hosts the room in the link
  */
 export async function fetchRoom(address: string, version: string, signal?: AbortSignal): Promise<Room> {
   const url = parseServerAddress(address)
   const folder = serverFolder(url)
-  const response = await fetchBootstrap(folder, signal)
-  const answer = parseAnswer(await readBody(response, folder))
+  const { answer, reached } = await fetchBootstrap(folder, signal)
   refuseNewerRoom(answer, folder, version)
   refuseUnknownFamily(answer, folder, version)
   const room = readRoom(answer)
@@ -69,7 +70,7 @@ export async function fetchRoom(address: string, version: string, signal?: Abort
       `The server at ${nameOf(folder)} no longer hosts the room in this invitation. Ask for a new link, or give only the server address.`
     )
   // A proxy may have redirected the request, for example to https.
-  return { ...room, relays: relaysSeenFrom(new URL('..', response.url), room.relays) }
+  return { ...room, relays: relaysSeenFrom(new URL('..', reached), room.relays) }
 }
 
 /** @throws JoinError if the text is not an address */
@@ -123,7 +124,7 @@ async function readBody(response: Response, folder: URL): Promise<string> {
   }
 }
 
-async function fetchBootstrap(folder: URL, signal?: AbortSignal): Promise<Response> {
+async function fetchBootstrap(folder: URL, signal?: AbortSignal): Promise<{ answer: Answer; reached: string }> {
   const url = new URL('api/bootstrap', folder)
   const deadline = performance.now() + STARTUP_TIMEOUT_MS
   const { origin } = globalThis as { origin?: string }
@@ -140,9 +141,14 @@ async function fetchBootstrap(folder: URL, signal?: AbortSignal): Promise<Respon
       }
     )
     if (response.status === 401) throw passwordError(folder, headers)
-    if (!isTemporaryStatus(response.status)) return response
-    await response.body?.cancel()
-    if (performance.now() > deadline)
+    const answer = parseAnswer(await readBody(response, folder))
+    const refusal = roomRefusalIn(response.status, answer)
+    const isLate = performance.now() > deadline
+    // A limit on requests ends within seconds, unlike the other refusals.
+    if (refusal !== null && (response.status !== 429 || isLate))
+      throw new JoinError(refusal.code, `${nameOf(folder)} cannot be joined. ${printable(refusal.message)}`)
+    if (!isTemporaryStatus(response.status)) return { answer, reached: response.url }
+    if (isLate)
       throw new JoinError(
         'server-unreachable',
         `The server at ${nameOf(folder)} has been unavailable for ${STARTUP_TIMEOUT_MS / 1000} s (HTTP ${response.status}). It may be restarting, or stopped behind its proxy. Try again later.`

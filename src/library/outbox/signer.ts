@@ -10,7 +10,7 @@ import type { Status } from '#shared/views/status'
 import { STOPPED } from '../failures.ts'
 import type { NodeListeners } from '../nodeListeners.ts'
 import type { SendingNode } from '../nodeSource.ts'
-import { roomLoss } from '../roomLoss.ts'
+import { isRoomGone, roomLoss } from '../roomLoss.ts'
 import { NONCE_UNKNOWN } from './earlierRun.ts'
 import type { EarlierRun } from './earlierRun.ts'
 import { adoptionsOf } from './journalSync.ts'
@@ -61,7 +61,7 @@ export class OutboxSigner {
     const { submissions } = this.host
     const status = run.status()
     const failure = roomLoss(status)
-    if (failure?.code === 'room-replaced') submissions.failAll(failure)
+    if (failure !== null && isRoomGone(failure.code)) submissions.failAll(failure)
     const hasWaitedEnough = ({ isOverdue }: WaitingSubmission): boolean => isOverdue || failure !== null
 
     const lowestNonce = this.#lowestNonce(run)

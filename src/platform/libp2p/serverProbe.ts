@@ -1,11 +1,20 @@
 /** Asks over HTTP about a server to which a node has no WebSocket. */
 import { multiaddr } from '@multiformats/multiaddr'
 import type { Multiaddr } from '@multiformats/multiaddr'
+import { roomRefusalIn } from '#shared/rooms/roomRefusal'
 import type { ServerAnswer, ServerProbe } from '#node/ports'
 import { MAX_RELAYS, ROOM_PROBE_TIMEOUT_MS, SERVER_PROBE_TIMEOUT_MS } from './limits.ts'
 
-/** Of several servers' answers, the first in this order counts. */
-const ANSWER_PRIORITY: readonly ServerAnswer[] = ['same-room', 'full', 'other-room', 'silent', 'unreachable']
+/** Of several servers' answers, the first in this order counts. A room is gone only if every server says so. */
+const ANSWER_PRIORITY: readonly ServerAnswer[] = [
+  'same-room',
+  'full',
+  'other-room',
+  'room-unavailable',
+  'silent',
+  'unreachable',
+  'no-such-room'
+]
 
 /** @param relays the multiaddrs of the room's relays, which share their ports with the servers' APIs */
 export function createServerProbe(relays: readonly string[], networkId: string): ServerProbe {
@@ -30,8 +39,9 @@ export function createServerProbe(relays: readonly string[], networkId: string):
 
 async function askForRoom(url: URL, networkId: string, signal: AbortSignal): Promise<ServerAnswer> {
   try {
-    const answer = (await (await fetch(url, { signal })).json()) as { networkId?: unknown; refusal?: unknown }
-    if (typeof answer.networkId !== 'string') return 'unreachable'
+    const response = await fetch(url, { signal })
+    const answer = (await response.json()) as { networkId?: unknown; refusal?: unknown }
+    if (typeof answer.networkId !== 'string') return roomRefusalIn(response.status, answer)?.code ?? 'unreachable'
     if (answer.networkId !== networkId) return 'other-room'
     return answer.refusal === undefined ? 'same-room' : 'full'
   } catch {

@@ -141,6 +141,8 @@ export interface Status {
 /**
  * A node's contact with its room. It keeps trying to connect until it is `stopped`.
  * - `room-replaced`: the server now hosts another room.
+ * - `no-such-room`: the room has been deleted, or has expired.
+ * - `room-unavailable`: the room is damaged, or its server is at a limit.
  * - `websocket-blocked`: the server answers over HTTP, but no WebSocket to it works.
  * - `server-silent`: requests get no answer in time.
  * - `server-unreachable`: requests fail, or something other than the server answers them.
@@ -151,6 +153,8 @@ export interface ConnectionView {
     | 'connecting'
     | 'connected'
     | 'room-replaced'
+    | 'no-such-room'
+    | 'room-unavailable'
     | 'websocket-blocked'
     | 'server-silent'
     | 'server-unreachable'

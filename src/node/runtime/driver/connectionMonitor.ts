@@ -29,6 +29,10 @@ const MESSAGES: Record<State, string> = {
   connected: 'The node is connected to the room.',
   'room-replaced':
     'The server has replaced this room with a new one, so nothing more becomes final here. Start the node again with the server’s address to join the new room.',
+  'no-such-room':
+    'The server no longer has this room. It may have been deleted or have expired. Ask its owner for a new address, and start the node again with that.',
+  'room-unavailable':
+    'The server refuses this room, because the room is damaged or the server is at one of its limits. Ask the server’s operator. The node keeps trying.',
   'websocket-blocked':
     'The server answers over HTTP, but the WebSocket connection to it fails. Allow WebSockets in the firewall or filter; a reverse proxy must forward the Upgrade and Connection headers. The node keeps trying.',
   'server-silent':
@@ -42,9 +46,14 @@ const MESSAGES: Record<State, string> = {
 const STATE_OF_ANSWER = {
   full: 'server-full',
   'other-room': 'room-replaced',
+  'no-such-room': 'no-such-room',
+  'room-unavailable': 'room-unavailable',
   silent: 'server-silent',
   unreachable: 'server-unreachable'
 } as const
+
+/** One answer with the node's own room disproves these. */
+const ROOM_PROBLEMS = new Set<State>(['room-replaced', 'no-such-room', 'room-unavailable'])
 
 interface Observed {
   now(): number
@@ -159,7 +168,7 @@ export class ConnectionMonitor {
     if (answer !== 'same-room') return STATE_OF_ANSWER[answer]
     const relays = this.node.relays()
     if (relays.some(({ error }) => error?.startsWith('the server is full'))) return 'server-full'
-    if (this.#answersInARow < PROBES_BEFORE_BLAME) return this.#state === 'room-replaced' ? 'connecting' : this.#state
+    if (this.#answersInARow < PROBES_BEFORE_BLAME) return ROOM_PROBLEMS.has(this.#state) ? 'connecting' : this.#state
     if (this.#needsMoreTime && this.#state !== 'websocket-blocked') return 'connecting'
     return relays.some(({ state }) => state === 'connected') ? 'server-silent' : 'websocket-blocked'
   }
