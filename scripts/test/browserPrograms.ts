@@ -1,4 +1,5 @@
 /** Finds and installs the programs that the cross-browser suite needs besides Chromium. */
+import { delimiter } from 'node:path'
 import { failureOf, installOnDebian, which } from './systemPackages.ts'
 
 /** Each program's command names in order of preference, and the Debian package that provides it. */
@@ -9,7 +10,10 @@ const PROGRAMS = {
   xvfb: { commands: ['Xvfb'], debian: 'xvfb' },
   import: { commands: ['import'], debian: 'imagemagick' },
   convert: { commands: ['convert'], debian: 'imagemagick' },
-  montage: { commands: ['montage'], debian: 'imagemagick' }
+  montage: { commands: ['montage'], debian: 'imagemagick' },
+  faketime: { commands: ['faketime'], debian: 'faketime' },
+  nginx: { commands: ['nginx'], debian: 'nginx-light' },
+  openssl: { commands: ['openssl'], debian: 'openssl' }
 }
 
 /** WebKitGTK is a library, which GJS loads through this package. */
@@ -41,12 +45,14 @@ function missingPackages(): string[] {
  * @throws Error that lists what is still missing
  */
 export function ensureBrowsers() {
+  // Debian keeps nginx in a folder that only root has on its PATH.
+  process.env.PATH = [process.env.PATH, '/usr/sbin'].join(delimiter)
   const wanted = missingPackages()
   if (wanted.length === 0) return
   installOnDebian(wanted)
   const missing = missingPackages().join(' ')
   if (missing)
     throw new Error(
-      `The cross-browser suite needs Linux with Firefox, WebKitGTK, GJS, Xvfb, xdotool and ImageMagick, and some are missing. On Debian, run: sudo apt-get install ${missing}`
+      `The cross-browser suite needs Linux with Firefox, WebKitGTK, GJS, Xvfb, xdotool, ImageMagick, faketime, nginx and OpenSSL, and some are missing. On Debian, run: sudo apt-get install ${missing}`
     )
 }

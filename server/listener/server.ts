@@ -16,12 +16,13 @@ import type { OpenNode } from '../room/roomHost.ts'
 import { limitedSite } from '../rooms/api/limitedSites.ts'
 import { Management } from '../rooms/api/management.ts'
 import { sendRefusal } from '../rooms/api/requests.ts'
-import { mainSite, siteNamed } from '../rooms/api/sites.ts'
+import { mainSite, siteNamed, UNKNOWN_SITE } from '../rooms/api/sites.ts'
 import { refusal } from '../rooms/refusal.ts'
 import { Rooms } from '../rooms/rooms.ts'
 import { applyPassphraseToRooms } from '../rooms/sleepingKeys.ts'
 import { MakerLinks } from '../rooms/stored/makerLinks.ts'
 import { operatorSecretIn } from '../rooms/stored/operatorSecret.ts'
+import { RoomFolders } from '../rooms/stored/roomFolders.ts'
 import type { ServerOptions } from '../serverOptions.ts'
 import { affordableRelayLimits, FrontServer } from './frontServer.ts'
 import { processMetrics } from './processMetrics.ts'
@@ -51,7 +52,8 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
   await using starting = new AsyncDisposableStack()
   const files = await loadStaticFiles(dist)
   let main = startingSite()
-  let siteOfRoom = (_name: string): Site => main
+  // A room that is not here may be another server's, and must not wait for this one to start.
+  let siteOfRoom = (name: string): Site => (new RoomFolders(dataDirectory).has(name) ? main : UNKNOWN_SITE)
   const front = new FrontServer({
     files,
     handler: (...request) => main.answer(...request),

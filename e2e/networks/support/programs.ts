@@ -1,11 +1,10 @@
 /** Starts the Quorumble server, nginx and coturn on test hosts. */
-import { execFileSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { programFile } from '#scripts/build/testPrograms'
+import { runNginx, shippedSite } from '../../support/nginx.ts'
 import type { NodeStatus } from '../../support/node.ts'
 import { waitFor } from '../../support/wait.ts'
-import { PUBLIC_NAME } from './host.ts'
 import type { Host, Program } from './host.ts'
 
 const START_MS = 60_000
@@ -49,26 +48,12 @@ export async function startServerOn(host: Host, flags: string[] = [], variables:
  * certificate.
  */
 export function documentedSite(host: Host, path = '/'): string {
-  const base = join(host.folder, PUBLIC_NAME)
-  const request = `req -x509 -newkey rsa:2048 -nodes -subj /CN=${PUBLIC_NAME}`.split(' ')
-  execFileSync('openssl', [...request, '-keyout', `${base}.key`, '-out', `${base}.pem`], { stdio: 'ignore' })
-  return readFileSync('deploy/nginx.conf', 'utf8')
-    .replaceAll('/etc/ssl/', `${host.folder}/`)
-    .replace('location / {', `location ${path} {`)
+  return shippedSite('nginx.conf', host.folder).replace('location / {', `location ${path} {`)
 }
 
 /** @param site the content of nginx's `http` block */
 export async function startNginx(host: Host, site: string): Promise<void> {
-  const folder = mkdtempSync(join(host.folder, 'nginx-'))
-  const tempPaths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(use => `${use}_temp_path ${use};`)
-  writeFileSync(
-    join(folder, 'nginx.conf'),
-    `daemon off; master_process off; user root root; pid nginx.pid; events {}
-    http { include /etc/nginx/mime.types; access_log off; ${tempPaths.join(' ')}\n${site}\n}`
-  )
-  const nginx = host.start('nginx', '-p', folder, '-e', 'stderr', '-c', 'nginx.conf')
-  const state = async () => ({ isListening: existsSync(join(folder, 'nginx.pid')), output: nginx.output() })
-  await waitFor('nginx to start', state, ({ isListening }) => isListening, START_MS)
+  await runNginx(mkdtempSync(join(host.folder, 'nginx-')), site, args => host.start('nginx', ...args))
 }
 
 /**

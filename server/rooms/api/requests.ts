@@ -54,8 +54,10 @@ export function checkTitle(typed: string, noun: 'title' | 'label' = 'title'): Ou
   return refusal(400, 'bad-title', `${problem.charAt(0).toUpperCase()}${problem.slice(1)}.`)
 }
 
-export const statusOf = ({ headers }: IncomingMessage, { mayBeElsewhere, status }: Refusal): number =>
-  mayBeElsewhere && NEXT_SERVER_HEADER in headers ? 421 : status
+export const hasNextServer = ({ headers }: IncomingMessage): boolean => NEXT_SERVER_HEADER in headers
+
+export const statusOf = (request: IncomingMessage, { mayBeElsewhere, status }: Refusal): number =>
+  mayBeElsewhere && hasNextServer(request) ? 421 : status
 
 export function sendRefusal(request: IncomingMessage, response: ServerResponse, refused: Refusal): void {
   const isTemporary = refused.status === 429 || refused.status === 503

@@ -4,6 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Duplex } from 'node:stream'
 import type { Registry } from '@prometheus-io/client'
 import { DOWNLOAD_PATH, ROOM_PATH, ROOMS_PATH, UPLOAD_PATH } from '#shared/rooms/roomsApi'
+import type { RoomInfo } from '#shared/rooms/roomsApi'
 import { CORS_HEADERS } from '../../http/cors.ts'
 import { askToReconnect, wantsEvents } from '../../http/eventStreams.ts'
 import { isRelayPath, sendRejection } from '../../http/relayGate.ts'
@@ -16,7 +17,7 @@ import type { RoomSlot } from '../roomSlot.ts'
 import type { Management } from './management.ts'
 import { sendHealthOfClosed, sendMetrics } from './monitoring.ts'
 import { executeForOwner, infoOf, OwnerCall } from './ownerRequests.ts'
-import { answerCall, sendRefusal, statusOf } from './requests.ts'
+import { answerCall, hasNextServer, sendRefusal, statusOf } from './requests.ts'
 import { executeForServer, ServerCall } from './serverRequests.ts'
 
 const isApiPath = (path: string): boolean => path === '/api' || path.startsWith('/api/')
@@ -56,7 +57,7 @@ function siteOf(slot: RoomSlot, management: Management): Site {
       await answerCall({ request, response, report: slot.report }, OwnerCall, (call, caller) =>
         executeForOwner(call, caller, slot, management)
       )
-    else if (path === ROOM_PATH) sendJson(request, response, 200, infoOf(slot, management), CORS_HEADERS)
+    else if (path === ROOM_PATH) sendInfo(request, response, infoOf(slot, management))
     else if (isApiPath(path)) await answerFromRoom(request, response, path)
     else return false
     return true
@@ -85,12 +86,18 @@ function siteOf(slot: RoomSlot, management: Management): Site {
   return { answer, upgrade, hasClass: () => slot.room?.hasClass() === true }
 }
 
+/** A class's code may lead to a room of the next server. */
+function sendInfo(request: IncomingMessage, response: ServerResponse, info: RoomInfo): void {
+  const hasOtherRooms = info.hasOtherRooms || hasNextServer(request)
+  sendJson(request, response, 200, { ...info, hasOtherRooms }, CORS_HEADERS)
+}
+
 function rejectUpgrade(request: IncomingMessage, socket: Duplex, refused: Refusal): void {
   const status = statusOf(request, refused)
   sendRejection(socket, `${status} ${STATUS_CODES[status]}`)
 }
 
-const UNKNOWN_SITE: Site = {
+export const UNKNOWN_SITE: Site = {
   async answer(request, response, path) {
     if (request.headers.accept?.includes('text/html') && !isApiPath(path)) sendUnknownRoomPage(request, response, path)
     else sendRefusal(request, response, UNKNOWN_ROOM)
