@@ -194,7 +194,7 @@ describe('with a room on each server', () => {
 
   it('passes a large request on to the second server', async () => {
     const { path, secret } = second.room
-    const file = { fileName: 'large.html', html: `<title>Large</title>${'"'.repeat(1_000_000)}` }
+    const file = { fileName: 'large.html', html: `<title>Large</title><script></script>${'"'.repeat(1_000_000)}` }
     const { body } = await post(`${path}api/class/apps`, { kind: 'add', file }, secret)
     expect(body).toMatchObject({ hosted: expect.arrayContaining([expect.objectContaining({ title: 'Large' })]) })
   })
