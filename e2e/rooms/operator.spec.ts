@@ -102,7 +102,7 @@ describe('the operator’s screen', () => {
     await makeRoom(operator, 'Databases')
     await press(operator, 'Manage Databases')
     const [file] = await Promise.all([operator.waitForEvent('download'), press(operator, 'Download a backup')])
-    expect(file.suggestedFilename()).toContain('databases')
+    expect(file.suggestedFilename()).toMatch(/^Databases-.*\.node$/)
     expect((await readFile(await file.path())).length).toBeGreaterThan(0)
     await operator.getByText('The download has started.').waitFor()
   })
