@@ -24,7 +24,6 @@ import { systemClock } from '#platform/systemClock'
 import { createRelayNetwork } from '#platform/server/relayNode'
 import { createServerComputeThread } from '../threads/computeThread.ts'
 import { loadFastVrf } from '../node/fastVrf.ts'
-import { isAnchoredBy } from './firstGenesis.ts'
 import { storeFirstGenesis } from './founding.ts'
 import { reopenClosedHeights } from './forcedRestart.ts'
 import { scheduleGovernance } from './governance.ts'
@@ -145,7 +144,6 @@ export async function openNode(
     signer: createSigner(identity.secretKey, nodeFastSign),
     setSuspended: suspendFor('experiment'),
     setSplit: createSplitSwitch({ network, runtime: node }),
-    anchorsNextRoom: isAnchoredBy(options) && options.authority === null,
     submit: (intent: TransactionIntent) => node.submit(intent),
     forceRestart: () => node.forceRestart()
   }

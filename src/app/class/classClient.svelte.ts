@@ -66,7 +66,7 @@ export class ClassClient {
   saveFailure = $state('')
   /** Whether the room has backing. Only the teacher is told. */
   hasBacking = $state(false)
-  noAnchor = $state.raw<ClassUpdate['noAnchor']>()
+  lacksAnchor = $state(false)
   appErrors = $state.raw<ClassUpdate['appErrors']>()
   /** The prepared questions, or null on the projector and with a host that keeps none. */
   prepared = $state.raw<PreparedList | null>(null)
@@ -202,7 +202,7 @@ export class ClassClient {
     this.aheadMs = update.now - Date.now()
     this.saveFailure = update.saveFailure ?? ''
     this.hasBacking = update.hasBacking === true
-    this.noAnchor = update.noAnchor
+    this.lacksAnchor = update.lacksAnchor === true
     this.appErrors = update.appErrors
     this.advertised = keepIfEqual(this.advertised, update.advertised ?? null)
     this.invitation = keepIfEqual(this.invitation, update.invitation ?? null)

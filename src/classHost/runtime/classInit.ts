@@ -19,8 +19,6 @@ export interface HostControls {
    * room's anchor votes in a split (R23), and only a server can be one.
    */
   setSplit?(cutOff: readonly Hex[] | null): void
-  /** Whether the room that `ClassInit.next` opens has an anchor. Only a server sets it. */
-  anchorsNextRoom?: boolean
   submit(intent: TransactionIntent): Promise<ApiResult<unknown>>
   forceRestart(): Promise<ApiResult<unknown>>
 }

@@ -73,7 +73,7 @@ export class TeacherDesk {
     const { appErrors, questions, returns, roster, snapshot } = lesson.state
     const serial = [lesson.openedAt, lesson.startedAt, roster.namesSerial, questions.serial].join()
     const { waiting } = returns
-    const isNextAnchored = this.init.controls()?.anchorsNextRoom
+    const couldAnchor = this.init.controls()?.setSplit !== undefined
     // With a leak, the room resumes by itself without an anchor.
     const mayPause = snapshot.anchor === undefined && !snapshot.hasLeak
     return reply({
@@ -87,7 +87,7 @@ export class TeacherDesk {
       saveFailure: this.init.file.failure,
       appErrors: appErrors.summaryOf(lesson.board.app?.launch),
       ...(snapshot.draw !== undefined && { hasBacking: true }),
-      ...(mayPause && isNextAnchored !== undefined && { noAnchor: { isNextAnchored } })
+      ...(mayPause && couldAnchor && { lacksAnchor: true })
     } satisfies ClassUpdate)
   }
 

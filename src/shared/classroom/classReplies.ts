@@ -358,7 +358,7 @@ export const ClassUpdateSchema = objectOf<Class.ClassUpdate>({
   score: v.optional(objectOf<Class.ClassScore>({ right: Finite, all: Finite, missed: Count })),
   saveFailure: v.optional(Text),
   hasBacking: Flag,
-  noAnchor: v.optional(v.object({ isNextAnchored: v.boolean() })),
+  lacksAnchor: Flag,
   appErrors: v.optional(v.object({ devices: Finite, first: Text })),
   answer: v.optional(v.object({ question: Finite, option: Integer })),
   follows: Flag,

@@ -174,7 +174,7 @@ const TeacherCommand = v.variant('kind', [
   command('withdraw', { entry: Integer }),
   // Starts the group's next lesson, once this one has ended.
   command('lesson', {}),
-  // Opens a new room for a new group.
+  // Replaces the chain, and with it the group. A server's page offers it only for a paused room.
   command('next', {}),
   // Forces a restart of a paused room.
   command('restart', {})

@@ -540,7 +540,7 @@ export interface ClassUpdate {
   /** Sent only to the teacher, while the room has backing, which a campaign needs. */
   hasBacking?: boolean
   /** Sent only to the teacher, by a server whose room pauses when many vanish, because it has no anchor. */
-  noAnchor?: { isNextAnchored: boolean }
+  lacksAnchor?: boolean
   /** Sent only to the teacher, once the application on show has raised an error on a student's device. */
   appErrors?: AppErrors
   /** The student's own answer to the current question, once the host has stored it. */

@@ -131,7 +131,7 @@
   <main class="stack far">
     {#if client.saveFailure}<p class="caution" role="alert">{client.saveFailure}</p>{/if}
     {#if lacksCommittee}<p class="caution">{hallText.noCommittee}</p>{/if}
-    {#if client.noAnchor}<p class="small muted">{teacherText.noAnchor} {teacherText.toAnchor}</p>{/if}
+    {#if client.lacksAnchor}<p class="small muted">{teacherText.noAnchor} {teacherText.toAnchor}</p>{/if}
     {#if board.paused}
       <PausedRoom
         {board}

@@ -1,4 +1,4 @@
-/** Runs *Next class* and `--reopen` while renames fail, as they do when a virus scanner holds a file. */
+/** Runs *Start a new chain* and `--reopen` while renames fail, as they do when a virus scanner holds a file. */
 import { promises as fs } from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { join } from 'node:path'
