@@ -1,7 +1,7 @@
 /**
- * Runs three classes of thirty at once. Each is the scripted crowd in a process of its own, whose students all report,
- * answer a question, and vote with a full libp2p node. The nodes of a process share their signature checks and their
- * results of blocks, because two cores could not otherwise stand in for ninety devices.
+ * Runs three classes of thirty at once. Each is the scripted crowd in a process of its own, whose students all join,
+ * report and answer a question. Two cores cannot stand in for ninety devices, so only ten of each class vote with a full
+ * libp2p node, and those share their signature checks. `QUORUMBLE_CLASS_NODES=30` gives every student a node.
  */
 import { fork } from 'node:child_process'
 import { startServer } from '#e2e/support/server'
@@ -15,13 +15,14 @@ import type { BenchRoom } from './measuredServer.ts'
 
 const CLASSES = 3
 const STUDENTS = 30
+const NODES = Number(process.env['QUORUMBLE_CLASS_NODES'] ?? 10)
 /** The length of the measurement. */
 const MEASURED_MS = 60_000
 
 const CROWD = new URL('../../scripts/test/fixtures/crowd.ts', import.meta.url)
 
 function startCrowd({ secret, url }: BenchRoom): Disposable {
-  const options = ['--students', STUDENTS, '--nodes', STUDENTS, '--within', 30].map(String)
+  const options = ['--students', STUDENTS, '--members', NODES, '--nodes', NODES, '--within', 30].map(String)
   return fork(CROWD, [`${url}/#/class/teacher=${secret}`, ...options], {
     stdio: ['ignore', 'ignore', 'inherit', 'ipc']
   })
@@ -29,7 +30,7 @@ function startCrowd({ secret, url }: BenchRoom): Disposable {
 
 async function hasGathered(room: BenchRoom): Promise<boolean> {
   const { pupils } = (await teach(room)).board!
-  return pupils.filter(({ votes }) => votes).length === STUDENTS
+  return pupils.length === STUDENTS && pupils.filter(({ votes }) => votes).length === NODES
 }
 
 async function rowOf(room: BenchRoom, index: number): Promise<Row> {
@@ -45,6 +46,8 @@ async function rowOf(room: BenchRoom, index: number): Promise<Row> {
 }
 
 export async function classes(program: string): Promise<Row[]> {
+  if (!Number.isInteger(NODES) || NODES < 3 || NODES > STUDENTS)
+    throw new Error(`QUORUMBLE_CLASS_NODES must be a number from 3 to ${STUDENTS}.`)
   await using server = await startServer({ program })
   using crowds = new DisposableStack()
   const rooms = await Promise.all(listOf(CLASSES, i => makeRoom(server, `Class ${i + 1}`)))

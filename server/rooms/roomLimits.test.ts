@@ -88,6 +88,8 @@ it('refuses requests and streams beyond a room’s limit, until some have ended'
   expect([refused.status, refused.headers.get('retry-after')]).toEqual([503, '5'])
   expect(await refused.json()).toMatchObject({ code: 'busy' })
   expect(await (await full.get('api/blocks/stream', { accept: 'text/event-stream' })).text()).toMatch(/^retry:/)
+  // This server has no page, but it does not refuse a request for one of its files.
+  expect((await full.get('assets/page.js')).status).toBe(404)
   await other.finalises()
   expect(await full.listing()).toMatchObject({ state: 'awake' })
 

@@ -64,7 +64,9 @@ export function limitedSite(site: Site, room: Tenant | null, budget: Budget): Si
     ...site,
     async answer(request, response, path) {
       const own = room?.name === null && isServerPath(path) ? null : allowance()
-      const isAdmitted = await admit(request, response, own?.work ?? budget.ownWork, own?.requests)
+      // Through a proxy with HTTP/2, each page asks for dozens of files at once, and breaks if one is refused.
+      const share = path.startsWith('/api/') ? own?.requests : undefined
+      const isAdmitted = await admit(request, response, own?.work ?? budget.ownWork, share)
       return !isAdmitted || site.answer(request, response, path)
     },
     upgrade(request, socket, head) {
