@@ -10,7 +10,7 @@ const ROOMS_PART = 0.25
  * for HTTP clients. At the limit, a new connection replaces the one that has been idle longest, or
  * else the HTTP connection with the oldest request, so slow clients cannot lock others out.
  */
-export const MAX_CONNECTIONS = 4_096
+const MAX_CONNECTIONS = 4_096
 /** The part of the connections that can be relay sockets, which never give way. */
 const SOCKETS_PART = 0.75
 /** The part of the connections that can have an unanswered request or an event stream. */

@@ -20,7 +20,7 @@ export const MAX_MAKER_LINKS = 500
 export const REQUESTS_PER_DEVICE = 6
 /** The most simulated students and bots in all rooms together. It lets one class have all of its own, beside smaller ones. */
 export const MAX_SIMULATED_NODES = 64
-/** The most threads that run them. Rooms do not share one, and each takes about as much memory as ten rooms. */
+/** The most threads that run them. Rooms do not share one, and each holds its own copy of the node's code. */
 export const MAX_STUDENT_THREADS = 16
 /** While the disk has less free space than this, no room is made and visitors' rooms stop. The others need the rest. */
 export const MIN_FREE_BYTES = 1000 * MEGABYTE

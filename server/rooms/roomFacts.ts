@@ -26,7 +26,7 @@ function cached<T>(
 }
 
 export const groupOf: (slot: RoomSlot) => Promise<Group> = cached(readGroup, groupStamp)
-export const bytesOf = cached(folderBytes, () => Math.floor(performance.now() / SIZE_AGE_MS))
+const bytesOf = cached(folderBytes, () => Math.floor(performance.now() / SIZE_AGE_MS))
 const isCopy = cached(looksRestored, () => null)
 
 export async function listingOf(slot: RoomSlot): Promise<RoomListing> {

@@ -5,7 +5,7 @@ import type { ComputeThread } from '#core/crypto/computeThread'
 import { workerThreadStarter } from '#platform/server/workerThread'
 import { sharedStarter } from './sharedThread.ts'
 
-/** A thread takes more memory than several rooms, so all nodes of the process use one. */
+/** Each thread has a heap of its own, so all nodes of the process use one. */
 const start = sharedStarter(workerThreadStarter(new URL('./computeService.ts', import.meta.url)))
 
 /**

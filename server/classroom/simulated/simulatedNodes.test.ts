@@ -29,7 +29,7 @@ describe('ServerSimulatedNodes', () => {
     }
   })
 
-  const open = (keepsBots = true, allowance = undefined) =>
+  const open = (keepsBots = true, allowance?) =>
     new ServerSimulatedNodes({
       node: {
         status: () => status,

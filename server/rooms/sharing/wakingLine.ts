@@ -8,7 +8,7 @@ export class WakingLine {
 
   async inTurn<T>(wake: () => Promise<T>): Promise<T> {
     const before = this.#free
-    const { promise, resolve } = Promise.withResolvers<void>()
+    const { promise, resolve }: PromiseWithResolvers<void> = Promise.withResolvers()
     this.#free = promise
     await before
     const timer = setTimeout(resolve, MAX_WAIT_MS)
