@@ -180,10 +180,12 @@ const SERVER_FOLDERS = [
   'room',
   // The machine's addresses, the server's rooms, and the port in front of them.
   'address',
-  'backup',
   'rooms/stored',
+  'backup',
   'rooms/sharing',
   'rooms',
+  'rooms/backups',
+  'rooms/backups/upload',
   'rooms/api',
   'listener',
   // The rest of what the library and the commands do.
@@ -200,6 +202,7 @@ const SERVER_FOLDERS = [
   'cli/options',
   'cli/terminal',
   'cli/agent',
+  'cli/backup',
   'cli/check',
   'cli/mine',
   'cli/testnet',

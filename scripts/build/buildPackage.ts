@@ -21,7 +21,7 @@ const ENTRIES = {
   computeService: 'server/threads/computeService.ts',
   matchService: 'server/threads/matchService.ts',
   plotService: 'server/threads/plotService.ts',
-  restoreService: 'server/threads/restoreService.ts',
+  restoreService: 'server/rooms/backups/upload/restoreService.ts',
   studentService: 'server/threads/studentService.ts',
   workbenchService: 'server/threads/workbenchService.ts'
 }

@@ -2,11 +2,9 @@
  * The `--export` and `--import` commands, which copy the whole node between the data folder and a
  * file without starting the server.
  */
-import { stat } from 'node:fs/promises'
 import { plural } from '#core/text/quantities'
 import { StoreError } from '#node/ports'
 import { unlockServerKey } from '../data/serverKey.ts'
-import { importFolder } from '../rooms/backups/folder/importFolder.ts'
 import { RoomFolders } from '../rooms/stored/roomFolders.ts'
 import { withStore } from './withStore.ts'
 import type { ServerOptions } from '../serverOptions.ts'
@@ -22,7 +20,6 @@ export async function exportOrImport(options: ServerOptions): Promise<string> {
   const command = options.transfer!
   const { file } = command
   try {
-    if (command.kind === 'import' && (await stat(file)).isDirectory()) return await importFolder(options, file)
     // Validate the file before opening the store, so that an invalid file does not cause the
     // existing room to be archived.
     const verified = command.kind === 'import' ? await verifyFile(file, options) : null

@@ -8,7 +8,7 @@ import { readOptions } from './options/options.ts'
 import { DEFAULT_DATA_DIRECTORY, HELP, SERVER_FLAGS } from './options/serverFlags.ts'
 import { readVariable } from './options/variables.ts'
 import { onShutdown, runUntilShutdown } from './process/shutdown.ts'
-import { checkHealth, withRecordedAddress } from './serverContact.ts'
+import { checkHealth, withRecordedAddress } from '../listener/serverContact.ts'
 import { StartError } from '../startError.ts'
 import { iceServerNotice } from '../node/iceServers.ts'
 import { startServer } from '../listener/server.ts'
@@ -40,9 +40,9 @@ export async function run(openNode: OpenNode, dataDirectory: string | null = DEF
     if (options.replay !== null)
       return printLine(await (await import('./replay.ts')).replayRecording(options, options.replay))
     if (options.transfer !== null)
-      return printLine(await (await import('../backup/exportImport.ts')).exportOrImport(options))
+      return printLine(await (await import('./backup/transferCommand.ts')).runTransfer(options))
     if (options.backupFolder !== undefined) {
-      const { backUpServer } = await import('../rooms/backups/folder/backupCommand.ts')
+      const { backUpServer } = await import('./backup/backupCommand.ts')
       return printLine(await backUpServer(await withRecordedAddress(options, args), options.backupFolder))
     }
     const server = await runUntilShutdown(() => startServer(options, openNode))

@@ -1,10 +1,11 @@
 /** `listening.json`, in which a server records its addresses at each start, so that commands need only its data folder. */
+import { createHmac } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as v from 'valibot'
 import { Integer, parseJson } from '#shared/parse'
 import { PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
-import { derivedSecret } from '../classroom/teacherSecret.ts'
+import { SECRET_BYTES } from './secretFile.ts'
 
 const FILE_NAME = 'listening.json'
 
@@ -27,5 +28,6 @@ export async function readListening(dataDirectory: string): Promise<Listening | 
 export const writeListening = (dataDirectory: string, listening: Listening): Promise<void> =>
   writeAtomically(join(dataDirectory, FILE_NAME), `${JSON.stringify(listening)}\n`, PRIVATE_MODE).catch(() => undefined)
 
-/** What the server answers to a command's random challenge. */
-export const proofOfRun = (runSecret: string, challenge: string): string => derivedSecret(runSecret, challenge)
+/** What the server answers to a command's random challenge. It has the form of a secret. */
+export const proofOfRun = (runSecret: string, challenge: string): string =>
+  createHmac('sha256', runSecret).update(challenge).digest().subarray(0, SECRET_BYTES).toString('base64url')

@@ -6,7 +6,7 @@ import { toHex } from '#core/encoding/bytes'
 import { POLL } from '../testing/inProcessServer.ts'
 import { serveRooms } from '../testing/manyRooms.ts'
 import { PASSPHRASE, scratchFolder } from '../testing/released.ts'
-import { accessToFolder } from './backups/storeAccess.ts'
+import { accessToFolder } from './storeAccess.ts'
 import { applyPassphraseToRooms } from './sleepingKeys.ts'
 
 const SEALED = { QUORUMBLE_PASSPHRASE: PASSPHRASE }

@@ -2,7 +2,7 @@
 import { plural } from '#core/text/quantities'
 import { addEncryptedMark, hasEncryptedMark } from '../data/encryptedMark.ts'
 import { openServerKey } from '../data/serverKey.ts'
-import { accessToRoom } from './backups/storeAccess.ts'
+import { accessToRoom } from './storeAccess.ts'
 import { RefusalError } from './refusal.ts'
 import { readEach } from './roomFacts.ts'
 import type { Rooms } from './rooms.ts'

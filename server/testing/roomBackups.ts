@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from 'vitest'
 import type { Download } from '#shared/rooms/roomsApi'
-import { exportOrImport } from '../backup/exportImport.ts'
+import { runTransfer } from '../cli/backup/transferCommand.ts'
 import { readOptions } from '../cli/options/options.ts'
 import { scratchFolder } from './released.ts'
 
@@ -18,4 +18,4 @@ export async function saveDownload(url: string, answer: { status: number; body: 
 
 /** Runs `--import` or `--export`, and returns its summary. */
 export const transfer = (data: string, args: string[], passphrase?: string): Promise<string> =>
-  exportOrImport(readOptions(['--data', data, ...args], { QUORUMBLE_PASSPHRASE: passphrase })!)
+  runTransfer(readOptions(['--data', data, ...args], { QUORUMBLE_PASSPHRASE: passphrase })!)

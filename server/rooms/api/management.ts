@@ -2,7 +2,7 @@
 import type { RoomSettings } from '#shared/rooms/roomSettings'
 import type { MadeRoom } from '#shared/rooms/roomsApi'
 import { drawSecret } from '../../data/secretFile.ts'
-import { Downloads } from '../backups/downloads.ts'
+import { Downloads } from './downloads.ts'
 import { Uploads } from '../backups/upload/uploads.ts'
 import { CodeSearch } from '../codeSearch.ts'
 import type { Outcome } from '../refusal.ts'

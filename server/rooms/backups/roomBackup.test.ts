@@ -13,7 +13,7 @@ import { serveRooms } from '../../testing/manyRooms.ts'
 import { scratchFolder } from '../../testing/released.ts'
 import { transfer } from '../../testing/roomBackups.ts'
 import { openRoomBackup } from './roomBackup.ts'
-import { accessToRoom } from './storeAccess.ts'
+import { accessToRoom } from '../storeAccess.ts'
 
 /** Each page of such a store uses up a batch's time. */
 const slowed = (store: NodeStore): NodeStore =>

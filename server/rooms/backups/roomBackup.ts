@@ -15,8 +15,8 @@ import { unlockServerKey } from '../../data/serverKey.ts'
 import type { KeyOptions } from '../../data/serverKey.ts'
 import { StartError } from '../../startError.ts'
 import { refusal, RefusalError } from '../refusal.ts'
-import { publicKeyIn } from './storeAccess.ts'
-import type { StoreAccess } from './storeAccess.ts'
+import { publicKeyIn } from '../storeAccess.ts'
+import type { StoreAccess } from '../storeAccess.ts'
 
 /** A batch ends at this size, which bounds what a stalled reader keeps in memory. */
 const BATCH_BYTES = 4_000_000

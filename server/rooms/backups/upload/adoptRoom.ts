@@ -3,11 +3,11 @@ import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { MadeRoom } from '#shared/rooms/roomsApi'
 import { isolate } from '#core/text/direction'
+import { checkDisplayName } from '#core/text/displayName'
 import { teacherSecretIn } from '../../../classroom/teacherSecret.ts'
 import { WATERMARKS_FOLDER } from '../../../data/dataDirectory.ts'
 import { DAY_MS } from '../../../notices/roughDuration.ts'
-import type { RestoreThread } from '../../../threads/restoreThread.ts'
-import { checkTitle } from '../../api/requests.ts'
+import type { RestoreThread } from './restoreThread.ts'
 import { ROOM_LIMITS } from '../../limits.ts'
 import { refusal, RefusalError } from '../../refusal.ts'
 import type { Refusal } from '../../refusal.ts'
@@ -16,7 +16,7 @@ import type { Rooms } from '../../rooms.ts'
 import type { RoomSlot } from '../../roomSlot.ts'
 import { drawRoomName } from '../../stored/roomFolders.ts'
 import { defaultRecord, writeRoomRecord } from '../../stored/roomRecord.ts'
-import { accessToRoom, publicKeyIn } from '../storeAccess.ts'
+import { accessToRoom, publicKeyIn } from '../../storeAccess.ts'
 import type { UploadedRoom } from './threadMessages.ts'
 
 /** For a backup without a title, such as that of a main room. */
@@ -34,7 +34,7 @@ export async function adoptRoom(thread: RestoreThread, rooms: Rooms): Promise<Ma
   if (original !== undefined) throw new RefusalError(secondCopyOf(original))
 
   const record = uploaded.record ?? defaultRecord(null)
-  const checked = checkTitle(record.title ?? '')
+  const checked = checkDisplayName(record.title ?? '')
   const title = checked.ok ? checked.value : DEFAULT_TITLE
   // A visitor's room may have expired since its backup.
   const { lifetimeDays } = ROOM_LIMITS[record.madeBy.kind]

@@ -4,12 +4,12 @@ import { publicKeyOf } from '#core/crypto/ed25519'
 import type { NodeStore } from '#node/ports'
 import { storedIdentity } from '#node/storage/storedIdentity'
 import { hasDatabase } from '#platform/server/levelStore'
-import { storeDirectory } from '../../data/dataDirectory.ts'
-import { openStoreIn } from '../../data/openStore.ts'
-import { refuseUnfinishedImport } from '../../data/unfinishedImport.ts'
-import { DamageError } from '../../startError.ts'
-import { RefusalError } from '../refusal.ts'
-import type { RoomSlot } from '../roomSlot.ts'
+import { storeDirectory } from '../data/dataDirectory.ts'
+import { openStoreIn } from '../data/openStore.ts'
+import { refuseUnfinishedImport } from '../data/unfinishedImport.ts'
+import { DamageError } from '../startError.ts'
+import { RefusalError } from './refusal.ts'
+import type { RoomSlot } from './roomSlot.ts'
 
 /** The room can neither wake nor stop until `work` has ended. The store's key may still be locked. */
 export type StoreAccess = <T>(work: (store: NodeStore) => Promise<T>) => Promise<T>

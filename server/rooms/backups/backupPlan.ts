@@ -1,6 +1,6 @@
 /** What `--backup` must know before it saves the rooms. A running server sends it as the answer to the call `backup`. */
-import { derivedSecret } from '../../../classroom/teacherSecret.ts'
-import type { StoredLink } from '../../stored/makerLinks.ts'
+import { derivedSecret } from '../../classroom/teacherSecret.ts'
+import type { StoredLink } from '../stored/makerLinks.ts'
 import { sealLinks } from './linksFile.ts'
 import type { RoomPlace } from './linksFile.ts'
 

@@ -7,11 +7,11 @@ import { UPLOAD_PART_BYTES } from '#shared/rooms/roomsApi'
 import { isSameSecret } from '../../data/secretFile.ts'
 import { readRequestBytes } from '../../http/requestBody.ts'
 import { sendJson } from '../../http/responses.ts'
-import type { Management } from '../api/management.ts'
-import { NOT_OPERATOR, notStored, sendRefusal } from '../api/requests.ts'
+import type { Management } from './management.ts'
+import { NOT_OPERATOR, notStored, sendRefusal } from './requests.ts'
 import { done, refusal } from '../refusal.ts'
 import type { Outcome } from '../refusal.ts'
-import { planBackup } from './folder/backupPlan.ts'
+import { planBackup } from '../backups/backupPlan.ts'
 
 export const BackupCall = v.variant('kind', [
   v.object({ kind: v.literal('backup'), passphrase: v.optional(v.string()) }),

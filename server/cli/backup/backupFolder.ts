@@ -11,8 +11,8 @@ import { ROOM_NAME } from '#shared/rooms/roomAddress'
 import { PRIVATE_MODE, writeAtomically } from '#platform/server/atomicFile'
 import { createPrivateFolder } from '#platform/server/gitIgnore'
 import { renameWithRetry } from '#platform/server/lockedFiles'
-import { readStoredFile } from '../../../data/dataFile.ts'
-import { StartError } from '../../../startError.ts'
+import { readStoredFile } from '../../data/dataFile.ts'
+import { StartError } from '../../startError.ts'
 
 /** The version that is written. */
 const INDEX_VERSION = 1

@@ -2,8 +2,8 @@
 import { plural } from '#core/text/quantities'
 import { StoreError } from '#node/ports'
 import { printError } from '#platform/server/output'
-import { PROGRESS_INTERVAL_MS } from '../../../backup/summary.ts'
-import { StartError } from '../../../startError.ts'
+import { PROGRESS_INTERVAL_MS } from '../../backup/summary.ts'
+import { StartError } from '../../startError.ts'
 
 export class RoomTally implements Disposable {
   done = 0

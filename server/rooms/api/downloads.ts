@@ -10,14 +10,14 @@ import { deriveKey, sealingKey } from '../../data/passphraseKeys.ts'
 import { drawSecret } from '../../data/secretFile.ts'
 import { INERT_POLICY, SECURITY_HEADERS } from '../../http/responses.ts'
 import { StartError } from '../../startError.ts'
-import { sendRefusal } from '../api/requests.ts'
+import { sendRefusal } from './requests.ts'
 import { done, notHere, refusal, RefusalError, UNKNOWN_ROOM } from '../refusal.ts'
 import type { Outcome, Refusal } from '../refusal.ts'
 import type { Rooms } from '../rooms.ts'
 import type { RoomSlot } from '../roomSlot.ts'
-import { attachmentOf } from './attachment.ts'
-import { openRoomBackup } from './roomBackup.ts'
-import { accessToRoom } from './storeAccess.ts'
+import { attachmentOf } from '../backups/attachment.ts'
+import { openRoomBackup } from '../backups/roomBackup.ts'
+import { accessToRoom } from '../storeAccess.ts'
 
 /** How long a ticket is valid. The page uses it at once. */
 const TICKET_MS = 60_000
@@ -92,7 +92,7 @@ export class Downloads {
       await pipeline(waiting.bytes, response)
     } catch (error) {
       // Any other error is the connection's.
-      if (error instanceof StartError || error instanceof StoreError) refusalFor(error, entry)
+      if (error instanceof StartError || error instanceof StoreError) reportFailure(error, slot)
     } finally {
       this.#byTicket.delete(ticket)
     }
@@ -121,10 +121,14 @@ export class Downloads {
   }
 }
 
+function reportFailure({ message }: Error, slot: RoomSlot): void {
+  slot.report.warn(`The room cannot be backed up. ${message}`)
+}
+
 /** Logs the cause. It names the server's folders, so only the operator is told it. */
 function refusalFor(error: unknown, { group, slot }: Entry): Refusal {
   if (error instanceof RefusalError) return error.refusal
   if (!(error instanceof StartError || error instanceof StoreError)) throw error
-  slot.report.warn(`The room cannot be backed up. ${error.message}`)
+  reportFailure(error, slot)
   return group === 'operator' ? { ...UNREADABLE, message: error.message } : UNREADABLE
 }

@@ -6,7 +6,7 @@ import { lockDataDirectory } from '../data/dataDirectory.ts'
 import { startCommand } from '../testing/fullDisk.ts'
 import { serveRooms } from '../testing/manyRooms.ts'
 import { scratchFolder } from '../testing/released.ts'
-import { readOptions } from './options/options.ts'
+import { readOptions } from '../cli/options/options.ts'
 import { withRecordedAddress } from './serverContact.ts'
 
 async function run(...args: string[]): Promise<[number | null, string]> {

@@ -5,12 +5,12 @@
 import * as v from 'valibot'
 import { parseJson } from '#shared/parse'
 import { sealWithKey, unseal } from '#core/crypto/seal'
-import { teacherSecretIn } from '../../../classroom/teacherSecret.ts'
-import { openingKey, sealingKey, sealRandom } from '../../../data/passphraseKeys.ts'
-import type { KeyOptions } from '../../../data/serverKey.ts'
-import { PassphraseError, StartError } from '../../../startError.ts'
-import { readEach } from '../../roomFacts.ts'
-import { StoredLink } from '../../stored/makerLinks.ts'
+import { teacherSecretIn } from '../../classroom/teacherSecret.ts'
+import { openingKey, sealingKey, sealRandom } from '../../data/passphraseKeys.ts'
+import type { KeyOptions } from '../../data/serverKey.ts'
+import { PassphraseError, StartError } from '../../startError.ts'
+import { readEach } from '../roomFacts.ts'
+import { StoredLink } from '../stored/makerLinks.ts'
 
 const MAGIC = Buffer.from('quorumble-links-1\n')
 

@@ -1,7 +1,7 @@
 /** Verifies and imports a backup on a thread of its own, because replaying a chain would hold up every room's blocks. */
 import { Worker } from 'node:worker_threads'
-import type { FromThread, RestoreJob, ToThread, UploadedRoom } from '../rooms/backups/upload/threadMessages.ts'
-import { RefusalError } from '../rooms/refusal.ts'
+import type { FromThread, RestoreJob, ToThread, UploadedRoom } from './threadMessages.ts'
+import { RefusalError } from '../../refusal.ts'
 
 /** Its promises reject with a `RefusalError`, unless the thread has crashed. */
 export class RestoreThread implements AsyncDisposable {
