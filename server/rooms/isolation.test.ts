@@ -79,7 +79,8 @@ async function ask(room, path: string, headers: object, body?: object) {
   const init = body && { method: 'POST', body: JSON.stringify(body) }
   const response = await fetch(room.url + path, { ...init, headers })
   const isStream = response.headers.get('content-type') === 'text/event-stream'
-  const content = isStream ? await response.body.cancel() : await response.text()
+  if (isStream) await response.body.cancel()
+  const content = isStream ? '' : await response.text()
   return { status: response.status, text: `${[...response.headers].join()} ${content}` }
 }
 

@@ -49,7 +49,7 @@ it(
 
     /** Takes rooms through their whole life until the server dies. */
     async function own(onStep: () => void) {
-      const step = async (request: Promise<{ status: number; body: any }>) => {
+      const step = async request => {
         const { body, status } = await request
         expect(status, JSON.stringify(body)).toBe(200)
         onStep()
@@ -81,7 +81,7 @@ it(
       const enough = Promise.withResolvers()
       let steps = 0
       const owners = Array.from({ length: OWNERS }, async () => {
-        const error = await own(() => ++steps >= 5 + 3 * kill && enough.resolve()).catch(failure => failure)
+        const error = await own(() => ++steps >= 5 + 3 * kill && enough.resolve()).catch((failure: unknown) => failure)
         // Anything but a lost connection is a wrong answer.
         if (!(error instanceof TypeError)) throw error
       })

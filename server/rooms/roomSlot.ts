@@ -182,9 +182,11 @@ export class RoomSlot {
   sleepIfUnusedFor(ms: number): Promise<boolean> {
     return this.#inTurn(async () => {
       if (this.#room === null) return false
-      if ((await this.#room.isBusy()) || this.#users > 0) this.#noteUse()
-      else if (performance.now() - this.#busyAt >= ms) await this.#close(true)
-      return this.#room === null
+      const isInUse = (await this.#room.isBusy()) || this.#users > 0
+      if (isInUse) this.#noteUse()
+      if (isInUse || performance.now() - this.#busyAt < ms) return false
+      await this.#close(true)
+      return true
     })
   }
 
