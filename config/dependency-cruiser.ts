@@ -379,7 +379,7 @@ export default {
     ),
     ...layer(
       'platform-browser',
-      'Browser adapters may import only the ports, store logic, core types, libp2p, idb, Valibot, the script interpreter and the workbench.',
+      'Browser adapters may import only the ports, store logic, core types, the parser of a room’s refusal, libp2p, idb, Valibot, the script interpreter and the workbench.',
       { path: '^src/platform/', pathNot: [SERVER_ADAPTERS, '^src/platform/contract/', '/testing/'] },
       {
         to: [
@@ -387,6 +387,7 @@ export default {
           PORTS,
           STORE,
           SCRIPT_VIEW,
+          '^src/shared/rooms/roomRefusal[.]ts$',
           ...CORE_FOR_ADAPTERS,
           ...P2P_LIBRARIES,
           ...SANDBOX_LIBRARIES,
