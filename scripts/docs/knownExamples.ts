@@ -71,6 +71,7 @@ export const WHILE_SERVER_RUNS: Record<string, Run> = {
     shortenedBy: '--seeds 1 --blocks 4',
     expectedOutput: /Blocks won[^]*\d +my\n/
   },
+  'quorumble --backup saved-rooms': { expectedOutput: /saved-rooms/ },
   'quorumble try --new mine.js': { expectedOutput: /^Wrote mine\.js/ },
   'quorumble try hand-ins --csv --save match.json': {
     shortenedBy: '--seeds 2 --blocks 16',
