@@ -12,6 +12,7 @@ import type { ListName, ListPage } from '#shared/views/lists'
 import type { MiningStatus } from '#shared/views/production'
 import type { Status } from '#shared/views/status'
 import type { NodeSlices } from '#shared/views/update'
+import type { Mempool } from '#core/chain/mempool'
 import type { FinalityView } from '#node/views/finalityView'
 
 export interface ServerNode {
@@ -30,6 +31,8 @@ export interface ServerNode {
   readonly counters: Readonly<Record<string, number>>
   /** The reason why writes are failing, which may name a folder. Null while they succeed. */
   readonly storeFailure?: string | null
+  /** The pending transactions, which the server only reads. */
+  readonly chain?: { mempool: Pick<Mempool, 'inArrivalOrder'> }
   status(): Status
   mining(): MiningStatus
   /** Returns every candidate of the current round. */

@@ -5,6 +5,9 @@
 import type { ServerResponse } from 'node:http'
 import type { Registry } from '@prometheus-io/client'
 import type { Continuation, RoomListing } from '#shared/rooms/roomsApi'
+import type { Transaction } from '#core/schema'
+import { toHex } from '#core/encoding/bytes'
+import { TX_HEARTBEAT } from '#core/transactions/dispatcher'
 import type { NodeStore } from '#node/ports'
 import { ClassAccess } from '../api/classAccess.ts'
 import { createHttpApi } from '../api/httpApi.ts'
@@ -165,8 +168,10 @@ export async function openRoom(options: RoomOptions, host: RoomHost, founding = 
 }
 
 async function hasWork(node: ServerNode): Promise<boolean> {
-  const { mempool, peers } = node.status()
-  if (mempool > 0 || peers.length > 0) return true
+  const { peers, publicKey } = node.status()
+  // The server sends heartbeats and shares all the time, and nobody waits for the heartbeat of a node that has left.
+  const isAwaited = ({ kind, sender }: Transaction) => kind !== TX_HEARTBEAT && toHex(sender) !== publicKey
+  if (peers.length > 0 || node.chain?.mempool.inArrivalOrder().some(isAwaited) === true) return true
   const space = await node.space(null)
   return space.ok && space.value.plots.some(({ state }) => state === 'making' || state === 'checking')
 }

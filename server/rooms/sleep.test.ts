@@ -4,6 +4,7 @@ import { globSync, renameSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { ROOM_FAMILIES } from '#shared/rooms/roomSettings'
 import { scaledTimeout } from '#scripts/test/timeouts'
 import { DAY_MS } from '../notices/roughDuration.ts'
 import { startNode } from '../library/library.ts'
@@ -25,6 +26,13 @@ function moveClock(ms: number) {
   const spy = vi.spyOn(Date, 'now').mockImplementation(() => realNow() + ms)
   onTestFinished(() => spy.mockRestore())
 }
+
+it('falls asleep in every family, although the server keeps sending transactions of its own', async () => {
+  const server = await serveRooms(['--sleep-after', '25'])
+  const rooms = await Promise.all(ROOM_FAMILIES.map(family => server.make({ family })))
+  await Promise.all(rooms.map(room => room.finalises()))
+  for (const room of [server.main, ...rooms]) await room.fallsAsleep()
+})
 
 it('writes nothing while it is monitored, and wakes a month later without a warning', async () => {
   const state = scratchFolder()
