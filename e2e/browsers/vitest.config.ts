@@ -5,7 +5,7 @@ import { BROWSER_TEST_OPTIONS, BUILD_FIRST, PARALLEL_BROWSER_TESTS } from '../..
 // The suites are not named `*.spec.ts`, because files with that name run in Chromium only.
 const suites = (names: string) => [`e2e/browsers/${names}.suite.ts`]
 /** These run three to six browsers, whose validators would starve beside another suite. */
-const ROOMS = '{student,classMatch,nextWeek,player,members}'
+const ROOMS = '{student,classMatch,nextWeek,player,members,rooms}'
 const STORAGE = 'storage'
 /** A whole lesson, the repeated journeys and the checks of a release take long, so they run only with `--all` or by name. */
 const LONG = '{phoneLesson,manners,installed,upgrade}'

@@ -44,6 +44,10 @@ export interface LaunchOptions {
   initScript: string
   /** Limits what an origin may store. Firefox and WebKit apply the limit to other origins too. */
   quota?: { origin: string; bytes: number }
+  /** The path of a self-signed certificate that WebKit accepts for 127.0.0.1. */
+  certificate?: string
+  /** Further environment variables for WebKit. */
+  env?: Record<string, string>
 }
 
 export interface BrowserDriver {

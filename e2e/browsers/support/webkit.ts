@@ -92,7 +92,9 @@ export async function launchWebKit({
   isPrivate,
   reducesMotion,
   initScript,
-  quota
+  quota,
+  certificate,
+  env: furtherEnv
 }: LaunchOptions): Promise<BrowserDriver> {
   const display = await XDisplay.start()
   const home = await mkdtemp(join(tmpdir(), 'quorumble-webkit-'))
@@ -102,6 +104,7 @@ export async function launchWebKit({
     proxy: `socks5://127.0.0.1:${proxyPort}`,
     size: SIZE_OF[device],
     reducesMotion,
+    certificate,
     userAgent: USER_AGENTS[device],
     initScript: device === 'phone' ? `${COARSE_POINTER};${initScript}` : initScript,
     // WebKit takes a quota as a share of the disk, where -1 means its default.
@@ -110,6 +113,7 @@ export async function launchWebKit({
   const folders = ['HOME', 'XDG_CACHE_HOME', 'XDG_CONFIG_HOME', 'XDG_DATA_HOME', 'XDG_RUNTIME_DIR']
   const env = {
     ...process.env,
+    ...furtherEnv,
     ...Object.fromEntries(folders.map(name => [name, home])),
     DISPLAY: display.name,
     GDK_BACKEND: 'x11',

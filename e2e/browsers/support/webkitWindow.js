@@ -12,7 +12,9 @@ import Gtk from 'gi://Gtk?version=3.0'
 import WebKit from 'gi://WebKit2?version=4.1'
 import { programArgs } from 'system'
 
-const { profile, proxy, size, reducesMotion, userAgent, initScript, originStorageRatio } = JSON.parse(programArgs[0])
+const { certificate, profile, proxy, size, reducesMotion, userAgent, initScript, originStorageRatio } = JSON.parse(
+  programArgs[0]
+)
 
 Gtk.init(null)
 Gtk.Settings.get_default().gtkEnableAnimations = !reducesMotion
@@ -26,6 +28,7 @@ const storage =
       })
 storage.set_network_proxy_settings(WebKit.NetworkProxyMode.CUSTOM, WebKit.NetworkProxySettings.new(proxy, null))
 const webContext = WebKit.WebContext.new_with_website_data_manager(storage)
+if (certificate) webContext.allow_tls_certificate_for_host(Gio.TlsCertificate.new_from_file(certificate), '127.0.0.1')
 
 /** Shows one of its children, and WebKit treats the others as hidden pages. */
 const stack = new Gtk.Stack()
