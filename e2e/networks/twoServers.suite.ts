@@ -265,3 +265,29 @@ it('moves a room there and back while both run, with its address, its owner’s 
     expect(await isBeyond(student, finalHeight + 2)).toMatchObject({ networkId, publicKey })
   }
 })
+
+it('moves a room by its backup, which keeps the address and gives a new owner’s link', async () => {
+  let room = await second.make('Backed up')
+  for (const [from, to] of [
+    [second, first],
+    [first, second]
+  ] as const) {
+    const { name } = room
+    const { body: ticket } = await from.operate({ kind: 'download', name })
+    const backup = await (await fetchPath(ticket.path)).bytes()
+    await from.operate({ kind: 'delete', name })
+
+    const { id } = (await to.operate({ kind: 'begin-upload', bytes: backup.length })).body
+    const part = { method: 'POST', body: backup, headers: { 'x-quorumble-credential': to.operator } }
+    expect((await fetch(`${address}api/rooms/upload?id=${id}&offset=0`, part)).status).toBe(200)
+    await to.operate({ kind: 'restore', id })
+    const progress = async () => (await to.operate({ kind: 'restore-progress', id })).body.room
+    const restored = await waitFor('the restored room', progress, Boolean, FINAL_MS)
+    expect([restored.name === name, restored.secret === room.secret]).toEqual([true, false])
+    room = { ...room, secret: restored.secret }
+
+    expect((await to.operate({ kind: 'continue', name, how: 'restart' })).status).toBe(200)
+    expect((await teach(room)).invitation.code).toBe(room.code)
+    await expectRoomWorks(room)
+  }
+})
