@@ -13,6 +13,7 @@ export const serverWaitText = {
       `This page uses https, so your browser blocks its room at http://${address}. Open that address directly, or ask the site’s owner to serve the room over https.`
   } satisfies Record<string, (address: string, status: number | null) => string>,
   refused: `The room cannot be joined now, for the reason at the top of this page. ${KEEPS_TRYING}`,
+  refusedAt: (address: string, reason: string) => `${address} cannot be joined. ${reason}`,
   loading: 'Waiting for the server, which is restarting or stopped. Loading continues when it is back.',
   cancel: 'Cancel',
   withoutServer: 'Start a room in this browser only'

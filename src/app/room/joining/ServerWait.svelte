@@ -8,11 +8,15 @@
   /** Explains why a starting tab is waiting for its server, and lets the user stop waiting. */
   const { problem }: { problem: ServerProblem } = $props()
   const { session } = useApp()
+  const explanation = $derived.by(() => {
+    const { address, cause, kind, status } = problem
+    if (thisRoom.refusal === null) return serverWaitText.cause[cause](address, status)
+    // Only a room's own page shows the refusal at its top.
+    return kind === 'own' ? serverWaitText.refused : serverWaitText.refusedAt(address, thisRoom.refusal.message)
+  })
 </script>
 
-<p role="status">
-  {thisRoom.refusal ? serverWaitText.refused : serverWaitText.cause[problem.cause](problem.address, problem.status)}
-</p>
+<p role="status">{explanation}</p>
 <div class="actions">
   <a class="button" href="#/check">{commonText.checkConnection}</a>
   <button class="button" type="button" onclick={() => session.tab.stop()}>{serverWaitText.cancel}</button>
