@@ -4,6 +4,7 @@ import { MAX_RELAY_CONNECTIONS } from '#platform/libp2p/limits'
 import type { RoomTerms } from '#shared/rooms/roomsApi'
 import type { Maker } from './stored/roomRecord.ts'
 
+/** Disks are sold, and sizes are shown, in decimal units. */
 const MEGABYTE = 1_000_000
 
 /** The most rooms on a server. The operator's screen gets all of them in one answer. */
