@@ -14,7 +14,7 @@ import { streamBlocks } from './blockStream.ts'
 import { BodyPart } from '../http/compression.ts'
 import { CORS_HEADERS } from '../http/cors.ts'
 import { EventStreams, MAX_BLOCK_STREAMS, MAX_STATUS_STREAMS, wantsEvents } from '../http/eventStreams.ts'
-import { roomInPath } from '../http/mountPath.ts'
+import { splitAtRoomName } from '../http/mountPath.ts'
 import { relayMultiaddr, requestedAddress } from '../http/requestAddress.ts'
 import { readRequestBody } from '../http/requestBody.ts'
 import { sendParts } from '../http/responses.ts'
@@ -167,7 +167,7 @@ function bootstrap(
   const value = {
     networkId: node.networkId,
     genesis: node.genesisBytes.toHex(),
-    relays: [relayMultiaddr(address, peerId, roomInPath(request.url!)?.name)],
+    relays: [relayMultiaddr(address, peerId, splitAtRoomName(request.url!)?.name)],
     version,
     rules: room.rules,
     family,

@@ -32,7 +32,7 @@ export function ownPath(requested: string, isFile: (path: string) => boolean = (
  * Finds the segments `r/<name>` at the start of a path, or after the proxy's prefix.
  * @returns null for a path of the main room. `rest` is empty if the name lacks its closing slash.
  */
-export function roomInPath(requested: string): { name: string; rest: string } | null {
+export function splitAtRoomName(requested: string): { name: string; rest: string } | null {
   const segments = requested.replace(/^\/\//, '/').split('/').slice(1)
   for (const [depth, segment] of segments.slice(0, MAX_MOUNT_DEPTH + 1).entries()) {
     const [name, ...rest] = segments.slice(depth + 1)

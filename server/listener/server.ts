@@ -8,7 +8,7 @@ import { createMetrics } from '../api/metrics.ts'
 import { lockDataDirectory } from '../data/dataDirectory.ts'
 import { writeListening } from '../data/listening.ts'
 import { refuseDeniedFiles } from '../data/permissions.ts'
-import { roomInPath } from '../http/mountPath.ts'
+import { splitAtRoomName } from '../http/mountPath.ts'
 import { RelayGate } from '../http/relayGate.ts'
 import type { Site } from '../http/site.ts'
 import { DIST } from '../packageFiles.ts'
@@ -60,7 +60,7 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
     gate: { upgrade: (...request) => main.upgrade(...request) },
     hasClass: () => main.hasClass(),
     roomAt(path) {
-      const found = roomInPath(path)
+      const found = splitAtRoomName(path)
       return found && { site: siteOfRoom(found.name), rest: found.rest }
     }
   })
