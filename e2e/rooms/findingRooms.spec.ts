@@ -221,6 +221,14 @@ describe('a class’s code', () => {
     await inspect(projector, 'projector-with-student')
   })
 
+  it('has its field on the front page before any answer about rooms has arrived', async () => {
+    const context = await newBrowser()
+    await context.route('**/api/room', () => undefined)
+    const page = await openPage(context, `${server.url}/`)
+    await page.getByRole('button', { name: 'Take part' }).waitFor()
+    expect(await page.getByLabel('Joining a class? Enter its code').count()).toBe(1)
+  })
+
   it('leads out of the wrong room, whose class never sees it', async () => {
     await invitationOf({ url: `${server.url}/`, secret: (await teacherUrlOf(server)).split('teacher=')[1]! })
     const { code } = await invitationOf(a)

@@ -77,12 +77,27 @@ describe('a server on which rooms need a link', () => {
     await press(operator, 'Make the room')
     await operator.getByRole('alert').waitFor()
     await operator.reload()
-    await press(operator, 'Make the room')
     await shownLinks(operator)
 
     await operator.getByRole('link', { name: 'All rooms' }).click()
     await operator.getByRole('table').waitFor()
     expect(await operator.getByRole('row', { name: /Only once/ }).count()).toBe(1)
+  })
+
+  it('shows the links of a room whose form is reloaded before the reply', async () => {
+    const operator = await openOperator()
+    await offerOn(operator).click()
+    await operator.getByLabel('Title').fill('Impatient')
+    const made = Promise.withResolvers()
+    await operator.route('**/api/rooms', route => route.fetch().then(made.resolve), { times: 1 })
+    await operator.keyboard.press('Enter')
+    await made.promise
+    await operator.reload()
+    await shownLinks(operator)
+
+    await operator.getByRole('link', { name: 'All rooms' }).click()
+    await operator.getByRole('table').waitFor()
+    expect(await operator.getByRole('row', { name: /Impatient/ }).count()).toBe(1)
   })
 
   it('says that a link has been revoked, also to a form that is open, and keeps its rooms', async () => {
@@ -108,15 +123,22 @@ describe('a server on which rooms need a link', () => {
     await press(teach, 'Forget the link')
     await teach.getByText(NEEDS_LINK).waitFor()
     await (await visitAlone(ownerUrl)).getByRole('link', { name: 'Projector view' }).waitFor()
+
+    // With a new link, the owner can carry the questions over again.
+    await teach.goto(await addMakerLink(operator, 'Dr Lindqvist, 2028'))
+    await teach.getByText('This browser remembers your maker’s link.').waitFor()
+    await teach.goto(ownerUrl)
+    await press(teach, 'This room…')
+    await teach.getByText('Start another room…').click()
+    await submitRoomForm(teach, 'Next year')
   })
 
   it('keeps a good link when an incomplete one is opened', async () => {
     const link = await addMakerLink(await openOperator(), 'Dr Tanaka')
     const maker = await visitAlone(link)
     await maker.getByLabel('Title').waitFor()
+    await maker.goto('about:blank')
     await maker.goto(link.slice(0, -3))
-    await maker.getByText(REVOKED).waitFor()
-    await press(maker, 'Forget the link')
     await maker.getByText('This browser remembers your maker’s link.').waitFor()
   })
 

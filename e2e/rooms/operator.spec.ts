@@ -51,14 +51,14 @@ describe('the operator’s screen', () => {
   it('follows a room’s state and people, also after the network has been down', async () => {
     const operator = await openOperator()
     const { url } = await makeRoom(operator, 'Networks')
-    await rowOf(operator, 'Networks').getByText('Never used').waitFor()
+    await rowOf(operator, 'Networks').getByText('Not used here yet').waitFor()
     expect(await audit(operator, 'the list')).toEqual([])
 
     await operator.context().setOffline(true)
     await operator.getByText('This list may be out of date').waitFor()
     await press(await visitAlone(url), 'Take part')
     await operator.context().setOffline(false)
-    await rowOf(operator, 'Networks').getByText('1 connected').waitFor()
+    await rowOf(operator, 'Networks').getByText('1 node online').waitFor()
     expect(await rowOf(operator, 'Networks').innerText()).toMatch(/Awake.*\d [kM]B.*Just now/s)
     expect(await operator.getByRole('alert').count()).toBe(0)
   })
@@ -153,13 +153,13 @@ it('shows a damaged room’s problem, and lets the operator or the owner choose 
   await using first = await startServer(on('first'))
   const operator = await visitAlone(await operatorUrlOf(first))
   const rooms: Record<string, RoomLinks & { networkId: string }> = {}
-  for (const title of ['Restart', 'Fresh', 'Owned', 'Broken']) {
+  for (const title of ['Restart', 'Fresh', 'Owned', 'Broken', 'Remaining']) {
     const links = await makeRoom(operator, title)
     const readStatus = () => statusOf(links)
     const { networkId } = await waitFor(`a final block in ${title}`, readStatus, each => each.finalHeight > 0, FINAL_MS)
     rooms[title] = { ...links, networkId }
   }
-  const { Broken: broken, Fresh: fresh, Owned: owned, Restart: restart } = rooms
+  const { Broken: broken, Fresh: fresh, Owned: owned, Remaining: remaining, Restart: restart } = rooms
   await first.kill('SIGTERM')
   await writeFile(join(folderOf(first, broken!), 'room.json'), '{')
   const copy = join(machines, 'copy')
@@ -202,4 +202,16 @@ it('shows a damaged room’s problem, and lets the operator or the owner choose 
   )
   await owner.getByText('The room is paused.').waitFor({ state: 'detached' })
   expect([chains[0] === chains[1], chains[1] === chains[2]]).toEqual([false, true])
+
+  // The main room and one other are left.
+  await operator.bringToFront()
+  await operator.getByText('2 rooms have been restored').waitFor()
+  await press(operator, 'Force a restart of all of them…')
+  await press(operator, 'Force the restarts')
+  for (const title of ['Main room', 'Remaining']) await rowOf(operator, title).getByText('Awake').waitFor()
+  const { finalHeight } = await statusOf(remaining!)
+  const readStatus = () => statusOf(remaining!)
+  expect(await waitFor('a final block', readStatus, each => each.finalHeight > finalHeight, FINAL_MS)).toMatchObject({
+    networkId: remaining!.networkId
+  })
 })

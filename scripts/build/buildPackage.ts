@@ -80,7 +80,9 @@ const installedCommandsPlugin: Plugin = {
 const threadFilesPlugin: Plugin = {
   name: 'thread-files',
   transform: (code, id) =>
-    id.includes('/server/threads/') ? { code: code.replaceAll(/(new URL\(.\.\/\w+)\.ts/g, '$1.mjs'), map: null } : null
+    !id.includes('node_modules') && code.includes('Service.ts')
+      ? { code: code.replaceAll(/(new URL\(.\.\/\w+Service)\.ts/g, '$1.mjs'), map: null }
+      : null
 }
 
 async function buildPackage() {

@@ -5,6 +5,9 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { request as httpRequest } from 'node:http'
 import { join } from 'node:path'
 import { text as readText } from 'node:stream/consumers'
+import { CREDENTIAL_HEADER } from '#shared/apps/apps'
+import { ROOMS_PATH, UPLOAD_PATH } from '#shared/rooms/roomsApi'
+import type { ServerCalls, ServerRequest } from '#shared/rooms/roomsApi'
 import { findFreePort } from '#platform/server/freePort'
 import { TIMEOUT_MS, waitFor } from './installation.ts'
 import type { Installation, Program } from './installation.ts'
@@ -144,10 +147,47 @@ async function classroom(installation: Installation): Promise<Steps> {
       await nextFinalBlock(url)
     },
     // This renames the database's folder, which Windows refuses while a file in it is open.
-    'gives the next class a new room': async () => {
+    'starts a new chain': async () => {
       const { networkId } = await board()
       await board({ kind: 'next' })
       assert.notEqual((await nextFinalBlock(url)).networkId, networkId)
+      await running.stop()
+    }
+  }
+}
+
+async function rooms(installation: Installation): Promise<Steps> {
+  const port = await findFreePort()
+  const url = `http://127.0.0.1:${port}`
+  let running: Program
+  let operator = ''
+  let name = ''
+  async function post(path: string, body: string | Uint8Array<ArrayBuffer>): Promise<unknown> {
+    const response = await fetch(url + path, { method: 'POST', body, headers: { [CREDENTIAL_HEADER]: operator } })
+    const reply: unknown = await response.json()
+    assert.equal(response.status, 200, JSON.stringify(reply))
+    return reply
+  }
+  const operate = <Request extends ServerRequest>(call: Request) =>
+    post(ROOMS_PATH, JSON.stringify(call)) as Promise<ServerCalls[Request['kind']]['reply']>
+  return {
+    'makes a room with the operator’s link': async () => {
+      running = await startServer(installation, port)
+      operator = /operator=([\w-]+)/.exec(await installation.quorumble('--operator-url').exits(0))?.[1] ?? ''
+      name = (await operate({ kind: 'make', settings: { title: 'Größe' }, requestId: crypto.randomUUID() })).name
+      await nextFinalBlock(`${url}/r/${name}`)
+    },
+    'backs up every room while it runs': () => installation.quorumble('--backup', 'saved').exits(0),
+    'deletes the room, and restores it from that backup': async () => {
+      const { networkId } = await statusAt(`${url}/r/${name}`)
+      await operate({ kind: 'delete', name })
+      const backup = readFileSync(join(installation.home, 'saved', 'rooms', `${name}.node`))
+      const { id } = await operate({ kind: 'begin-upload', bytes: backup.length })
+      await post(`${UPLOAD_PATH}?id=${id}&offset=0`, backup)
+      await operate({ kind: 'restore', id })
+      await waitFor('the restored room', async () => (await operate({ kind: 'restore-progress', id })).room !== null)
+      await operate({ kind: 'continue', name, how: 'restart' })
+      assert.equal((await nextFinalBlock(`${url}/r/${name}`)).networkId, networkId)
       await running.stop()
     }
   }
@@ -196,6 +236,7 @@ function check(installation: Installation): Steps {
 export const SCENARIOS: Record<string, (installation: Installation) => Steps | Promise<Steps>> = {
   server,
   class: classroom,
+  rooms,
   testnet,
   check
 }

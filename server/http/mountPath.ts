@@ -36,7 +36,9 @@ export function splitAtRoomName(requested: string): { name: string; rest: string
   const segments = requested.replace(/^\/\//, '/').split('/').slice(1)
   for (const [depth, segment] of segments.slice(0, MAX_MOUNT_DEPTH + 1).entries()) {
     const [name, ...rest] = segments.slice(depth + 1)
-    if (segment === ROOMS_SEGMENT && name) return { name, rest: rest.map(each => `/${each}`).join('') }
+    // An address in capitals names no room. It must not pass for a proxy's prefix, which leads to the main room.
+    if (segment.toLowerCase() === ROOMS_SEGMENT && name !== undefined)
+      return { name: segment === ROOMS_SEGMENT ? name : '', rest: rest.map(each => `/${each}`).join('') }
     if (OWN_PATH.test(`/${segment}/`) || !MOUNT_SEGMENT.test(segment)) break
   }
   return null

@@ -65,6 +65,8 @@ export interface FrontServerInit {
   hasClass?: () => boolean
   /** Finds the room whose address a path has, and the rest of the path. If it returns null, the three above apply. */
   roomAt?: (path: string) => { site: Site; rest: string } | null
+  /** Whether the front page opens with the field for a class's code. */
+  leadsToRooms?: (request: IncomingMessage) => boolean
   /** Defaults to `IDLE_TIMEOUT_MS`. */
   idleTimeoutMs?: number
   /** Defaults to `MAX_CONNECTIONS`, or fewer if file descriptors are short. */
@@ -238,6 +240,8 @@ export class FrontServer {
     if (embedded !== null) return send(request, response, 302, { location: embedded, 'cache-control': 'no-store' }, '')
     const file = this.init.files.get(path)
     if (file?.duringClass && hasClass?.()) return sendFile(request, response, path, file.duringClass)
+    if (file?.withRooms && !room && this.init.leadsToRooms?.(request))
+      return sendFile(request, response, path, file.withRooms)
     if (file) return sendFile(request, response, path, file)
     const meant = withDecodedHash(url)
     if (meant !== null) return send(request, response, 302, { location: meant }, '')

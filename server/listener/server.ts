@@ -15,7 +15,7 @@ import { DIST } from '../packageFiles.ts'
 import type { OpenNode } from '../room/roomHost.ts'
 import { limitedSite } from '../rooms/api/limitedSites.ts'
 import { Management } from '../rooms/api/management.ts'
-import { sendRefusal } from '../rooms/api/requests.ts'
+import { hasNextServer, sendRefusal } from '../rooms/api/requests.ts'
 import { mainSite, siteNamed, UNKNOWN_SITE } from '../rooms/api/sites.ts'
 import { refusal } from '../rooms/refusal.ts'
 import { Rooms } from '../rooms/rooms.ts'
@@ -54,11 +54,13 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
   let main = startingSite()
   // A room that is not here may be another server's, and must not wait for this one to start.
   let siteOfRoom = (name: string): Site => (new RoomFolders(dataDirectory).has(name) ? main : UNKNOWN_SITE)
+  let hasOtherRooms = (): boolean => false
   const front = new FrontServer({
     files,
     handler: (...request) => main.answer(...request),
     gate: { upgrade: (...request) => main.upgrade(...request) },
     hasClass: () => main.hasClass(),
+    leadsToRooms: request => hasOtherRooms() || hasNextServer(request),
     roomAt(path) {
       const found = splitAtRoomName(path)
       return found && { site: siteOfRoom(found.name), rest: found.rest }
@@ -91,6 +93,7 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
   await writeListening(dataDirectory, { host, port, publicUrl, runSecret: management.runSecret })
   main = limitedSite(mainSite(management, processMetrics()), rooms.main, rooms.budget)
   siteOfRoom = name => limitedSite(siteNamed(name, management), rooms.find(name), rooms.budget)
+  hasOtherRooms = () => rooms.hasOthers
   front.limitConnections(() => rooms.budget.capacity.connections)
   const running = starting.move()
   const { networkId = null, secret = null } = rooms.main.room ?? {}

@@ -8,7 +8,7 @@ import { extname, join, relative, sep } from 'node:path'
 import { promisify } from 'node:util'
 import { brotliCompress, constants, gzip } from 'node:zlib'
 import { APP_FRAME_FILE, APP_POLICY, APP_SANDBOX } from '#shared/apps/appSandbox'
-import { declareClass, declareServer, OWN_SERVER } from '#shared/serverUrl'
+import { declareClass, declareRooms, declareServer, OWN_SERVER } from '#shared/serverUrl'
 import { isHiddenFile } from '#platform/server/systemFiles'
 import { MIN_COMPRESSED_BYTES } from '../http/compression.ts'
 
@@ -68,6 +68,8 @@ export interface StaticFile {
   isInert: boolean
   /** The variant of the page that is served while a class is running. */
   duringClass?: StaticFile
+  /** The variant that is otherwise served as the front page of several rooms. */
+  withRooms?: StaticFile
   /** Returns a variant that is created on first use, or null if compression is not worthwhile. */
   compressed: (encoding: Encoding) => Promise<Buffer | null>
 }
@@ -123,7 +125,7 @@ function pageFile(url: string, bytes: Buffer): StaticFile {
   const html = declareServer(bytes.toString(), OWN_SERVER)
   const scriptHashes = hashesIn(html, /<script>(.*?)<\/script>/gs)
   const variant = (text: string) => ({ ...staticFile(url, Buffer.from(text)), scriptHashes })
-  return { ...variant(html), duringClass: variant(declareClass(html)) }
+  return { ...variant(html), duringClass: variant(declareClass(html)), withRooms: variant(declareRooms(html)) }
 }
 
 /** An example application is one file, with inline code and styles, that runs the browser library. */

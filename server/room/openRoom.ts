@@ -26,7 +26,6 @@ import { RelayGate, sendRefusedUpgrade } from '../http/relayGate.ts'
 import type { Site } from '../http/site.ts'
 import { issueIceServers } from '../node/iceServers.ts'
 import type { ServerNode } from '../node/serverNode.ts'
-import { stopNotice } from '../notices/stopNotice.ts'
 import type { RoomOptions } from '../serverOptions.ts'
 import { NodeRunner } from './nodeRunner.ts'
 import type { RoomHost } from './roomHost.ts'
@@ -155,9 +154,7 @@ export async function openRoom(options: RoomOptions, host: RoomHost, founding = 
       await using _unlockLast = resources
       const classSaved = classroom.end()
       await runner.settled
-      const notice = runner.node && stopNotice(runner.node.status())
       await runner.close()
-      if (notice !== null) report.info(notice)
       gate.close()
       // A request whose body is still arriving could otherwise write to a folder that is no longer locked.
       for (const response of unanswered) response.destroy()

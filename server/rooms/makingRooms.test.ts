@@ -16,6 +16,7 @@ const copy = (title: string) => ({ kind: 'copy', settings: { title }, requestId:
 
 it.each([
   ['Systèmes répartis, 2027', /^systemes-repartis-2027-\w{8}$/],
+  ['Ada’s Größe', /^adas-grosse-\w{8}$/],
   ['分布式系统', /^room-\w{8}$/],
   ['../../etc', /^etc-\w{8}$/],
   ['a'.repeat(23) + ' b'.repeat(20), /^a{23}-\w{8}$/]
@@ -41,7 +42,14 @@ it('makes a room with the chosen rules and a chain of its own, at an address bel
   const bare = await fetch(room.address.slice(0, -1), { redirect: 'manual' })
   expect(bare.headers.get('location')).toBe(`./${room.name}/`)
   expect((await fetch(`${server.url}proxy/path/r/${room.name}/api/room`)).status).toBe(200)
-  for (const path of ['r/other/', 'r/other/api/status', 'r/..%2F/api/status', `r/${room.name.toUpperCase()}/healthz`])
+  for (const path of [
+    'r/',
+    `R/${room.name}/`,
+    'r/other/',
+    'r/other/api/status',
+    'r/..%2F/api/status',
+    `r/${room.name.toUpperCase()}/healthz`
+  ])
     expect(await (await server.main.get(path)).json()).toMatchObject({ code: 'no-such-room' })
 })
 
@@ -77,6 +85,9 @@ describe('who may make a room', () => {
     await again.operate({ kind: 'revoke-maker-link', id: link.id })
     expect((await again.order({}, link.secret)).body.code).toBe('unknown-link')
     expect((await again.room(room).own(copy('Third'))).body.code).toBe('may-not-make-rooms')
+    const { body: renewed } = await again.operate({ kind: 'add-maker-link', label: 'Dr Okafor, again' })
+    expect((await again.room(room).own({ ...copy('Third'), link: renewed.secret })).status).toBe(200)
+    expect((await again.list()).makerLinks).toMatchObject([{ rooms: 1 }])
     expect(await again.room(room).listing()).toMatchObject({ madeBy: { kind: 'link', label: 'Dr Okafor' } })
   })
 

@@ -39,5 +39,5 @@ export const notHere = (status: number, code: string, message: string): Refusal 
 export const UNKNOWN_ROOM = notHere(
   404,
   NO_SUCH_ROOM,
-  'There is no room at this address. It may have been deleted or have expired. Check the address, or ask its owner for a new link.'
+  'There is no room at this address. It may have been deleted or have expired. Check the address, which has no capitals, or ask its owner for a new link.'
 )

@@ -27,10 +27,15 @@ export interface ServerParts {
   report: Reporter
 }
 
-const MAIN_ROOM_ONLY = 'Options apply to the main room only, so manage this one on the operator’s screen.'
+/** The options that a room's messages suggest as remedies, and that would change the main room instead. */
+const MAIN_ROOM_OPTION = /--(new-network|re-anchor|reopen|family|data|recovery)\b/
 
-/** A room's messages suggest options as remedies, which would change the wrong room. */
-export const withRemedyForRoom = (line: string): string => (/\s--[a-z]/.test(line) ? `${line} ${MAIN_ROOM_ONLY}` : line)
+/** Replaces the sentences that suggest such an option. The passphrase applies to every room. */
+export function withRemedyForRoom(line: string): string {
+  const sentences = line.split(/(?<=\.) /)
+  const kept = sentences.filter(sentence => !MAIN_ROOM_OPTION.test(sentence) || sentence.includes('PASSPHRASE'))
+  return kept.length === sentences.length ? line : [...kept, 'Manage this room on the operator’s screen.'].join(' ')
+}
 
 /** Returns a reporter whose lines name the room. Those of the main room have no prefix. */
 export function reporterOf(name: string | null, report: Reporter): Reporter {

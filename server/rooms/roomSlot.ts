@@ -4,6 +4,7 @@
  */
 import { existsSync } from 'node:fs'
 import type { RoomListing } from '#shared/rooms/roomsApi'
+import { stopNotice } from '../notices/stopNotice.ts'
 import type { Reporter } from '../reporter.ts'
 import type { OpenedRoom } from '../room/openRoom.ts'
 import { DamageError, StartError } from '../startError.ts'
@@ -192,7 +193,12 @@ export class RoomSlot {
 
   stop(): Promise<void> {
     this.#ended ??= STOPPING
-    return this.#inTurn(() => this.#close(false))
+    return this.#inTurn(async () => {
+      const status = this.#room?.node()?.status()
+      const notice = status === undefined ? null : stopNotice(status)
+      await this.#close(false)
+      if (notice !== null) this.report.info(notice)
+    })
   }
 
   #inTurn<T>(work: () => Promise<T>): Promise<T> {

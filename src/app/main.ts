@@ -10,11 +10,12 @@ import './shell/forcedColours.css'
 import './shell/print.css'
 import './ui/safeArea.css'
 import { mount, unmount } from 'svelte'
+import { roomInPath } from '#shared/rooms/roomInPath'
 import { workerBackend } from '#shared/workers/client'
 import App from './App.svelte'
 import { isSavingData, registerOfflineWorker } from './offline/registration.ts'
 import { createBootstrap, fetchRoomHeight, NO_SERVER } from './session/bootstrap.ts'
-import { declaredServer, wasServedToClass } from './session/declaredServer.ts'
+import { declaredServer, wasServedToClass, wasServedWithRooms } from './session/declaredServer.ts'
 import { showUncaughtErrors } from './shell/errorNotice.ts'
 import { showServerWaits } from './shell/serverWaitNotice.ts'
 import { createConsoleApi, type QuorumbleConsole } from './session/consoleApi.ts'
@@ -29,9 +30,9 @@ import { openClass } from './session/openClass.svelte.ts'
 import { openRtcWire } from './session/rtcWire.ts'
 import { suspendsHiddenPages } from './session/node/hiddenPages.ts'
 import { Session } from './session/session.svelte.ts'
-import { browserStorage, originStorage } from './session/browserStorage.ts'
+import { browserStorage, originStorage, pageFolder } from './session/browserStorage.ts'
 import { Settings } from './session/settings.svelte.ts'
-import { noteResponse } from './session/thisRoom.svelte.ts'
+import { noteResponse, thisRoom } from './session/thisRoom.svelte.ts'
 import { rulesFromQuery, seedFromQuery } from './session/simulation/simState.svelte.ts'
 import { ignoreRepeatedPresses } from './ui/repeatedPresses.ts'
 
@@ -110,7 +111,7 @@ const isStudentsPage = (wasServedToClass() || openClass.isAwaited) && screen ===
  * get an animation frame.
  */
 const FIRST_PAINT_TIMEOUT_MS = 3000
-/** The longest time for which the page stays empty while it asks for the class. */
+/** The longest time for which the page stays empty while it asks for the class, or loads the field for its code. */
 const CLASS_TIMEOUT_MS = 3000
 
 /** Follows the room for as long as this component is the page. */
@@ -156,8 +157,21 @@ async function openOnJoinForm(): Promise<void> {
   })
 }
 
+/** A student who has typed the projector's address sees the field for the code first, and not the main room's form. */
+async function openOnCodeField(): Promise<void> {
+  thisRoom.info = { name: null, title: null, expiresAt: null, hasOtherRooms: true, visitorsMakeRooms: false }
+  thisRoom.leadsToOthers = true
+  const field = import('./rooms/OtherRooms.svelte').catch(() => null)
+  await Promise.race([field, new Promise(resolve => setTimeout(resolve, CLASS_TIMEOUT_MS))])
+  watchRoom(mount(App, { target, props: { session } }))
+  startAfterPaint()
+}
+// The rooms share the front page's offline copy.
+const asksForCode = wasServedWithRooms() && roomInPath(pageFolder()).name === null && screen === 'now' && isApp
+
 if (isFramed) location.replace(`embed.html${location.search}${location.hash}`)
 else if (isStudentsPage && !resumesNode) void openOnJoinForm()
+else if (asksForCode) void openOnCodeField()
 else {
   if (pageKind === 'class')
     void import('./class/ClassPage.svelte').then(({ default: ClassPage }) =>

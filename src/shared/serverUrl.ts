@@ -65,3 +65,8 @@ export const declareServer = (html: string, server: string): string =>
 export const CLASS_ATTRIBUTE = 'data-class'
 
 export const declareClass = (html: string): string => html.replace('<html', `<html ${CLASS_ATTRIBUTE}`)
+
+/** The attribute with which it tells its front page that a class's code may lead to another room. */
+export const ROOMS_ATTRIBUTE = 'data-rooms'
+
+export const declareRooms = (html: string): string => html.replace('<html', `<html ${ROOMS_ATTRIBUTE}`)

@@ -92,7 +92,11 @@ async function executeForOperator(
   switch (call.kind) {
     case 'replace-owner-link':
       // An open room has derived its cookies and its projector's key from the old secret.
-      return slot.whileClosed(async () => ({ secret: await teacherSecretIn(slot.folder).replace() }))
+      return slot.whileClosed(async () => {
+        const secret = await teacherSecretIn(slot.folder).replace()
+        slot.report.info('The owner’s link is replaced by the operator.')
+        return { secret }
+      })
     case 'download':
       return management.downloads.offerToOperator(slot, call.passphrase)
     case 'delete':

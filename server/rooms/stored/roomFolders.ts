@@ -22,7 +22,12 @@ const SLUG_LENGTH = 24
 
 /** Returns a new name, which starts with the title's words as far as they have Latin letters. */
 export function drawRoomName(title: string): string {
-  const plain = title.normalize('NFKD').replaceAll(/\p{M}/gu, '').toLowerCase()
+  // Capitals spell out a letter such as ß.
+  const plain = title
+    .normalize('NFKD')
+    .replaceAll(/[\p{M}'’]/gu, '')
+    .toUpperCase()
+    .toLowerCase()
   const slug = (plain.match(/[a-z0-9]+/g) ?? ['room']).join('-').slice(0, SLUG_LENGTH).replace(/-$/, '')
   const random = Array.from({ length: RANDOM_LENGTH }, () => NAME_ALPHABET[randomInt(NAME_ALPHABET.length)])
   return `${slug}-${random.join('')}`

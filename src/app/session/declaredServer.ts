@@ -2,7 +2,7 @@
  * Reads which server this copy of the page belongs to. A server marks the page that it serves, and
  * `quorumble page --room` names a default room. A plain static copy declares nothing.
  */
-import { CLASS_ATTRIBUTE, OWN_SERVER, SERVER_META_NAME, serverFolder } from '#shared/serverUrl'
+import { CLASS_ATTRIBUTE, OWN_SERVER, ROOMS_ATTRIBUTE, SERVER_META_NAME, serverFolder } from '#shared/serverUrl'
 
 export interface DeclaredServer {
   kind: 'own' | 'default-room' | 'unknown'
@@ -21,3 +21,6 @@ export function declaredServer(): DeclaredServer {
 
 /** Whether a class was running when the server delivered this page. The offline copy may be wrong. */
 export const wasServedToClass = (): boolean => document.documentElement.hasAttribute(CLASS_ATTRIBUTE)
+
+/** Whether the server had other rooms when it delivered this page as its front page. The offline copy may be wrong. */
+export const wasServedWithRooms = (): boolean => document.documentElement.hasAttribute(ROOMS_ATTRIBUTE)

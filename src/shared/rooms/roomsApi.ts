@@ -129,10 +129,13 @@ export interface OwnerCalls {
   /** The backup holds the room's key and its students' names, which a passphrase encrypts. */
   download: Call<{ passphrase?: string }, Download>
   delete: Call<object, null>
-  /** Tells whether the owner may start another room, and on which terms. */
-  terms: Call<object, RoomTerms>
+  /**
+   * Tells whether the owner may start another room, and on which terms. `link` is the secret of a maker's link, which
+   * counts if the permission with which this room was made has been withdrawn.
+   */
+  terms: Call<{ link?: string }, RoomTerms>
   /** Makes another room with this one's prepared questions. A repeated `requestId` returns the same room. */
-  copy: Call<{ settings: RoomSettings; requestId: string }, MadeRoom>
+  copy: Call<{ settings: RoomSettings; requestId: string; link?: string }, MadeRoom>
 }
 
 /** The credential is the operator's secret, that of a maker's link, or none for a visitor. */
@@ -160,7 +163,7 @@ export interface OperatorCalls {
   'restore-progress': Call<{ id: string }, RestoreProgress>
   'discard-upload': Call<{ id: string }, null>
   'add-maker-link': Call<{ label: string }, MakerLink>
-  /** The rooms that the link has made stay, but their owners can start no others. */
+  /** The rooms that the link has made stay, but their owners need another link to start more. */
   'revoke-maker-link': Call<{ id: string }, null>
 }
 

@@ -10,11 +10,13 @@
   import { useApp } from '#app/session/appContext'
   import { commonText } from '#app/i18n'
   import { studentText } from '#app/i18n/class/student'
+  import { thisRoomText } from '#app/i18n/rooms/thisRoom'
   import { headcountOf } from '#shared/classroom/hall'
   import { allowAwakeVideoOnTap } from '#app/ui/awakeVideo'
   import RoomExpiry from '../../rooms/RoomExpiry.svelte'
   import { useOtherParts } from '../../room/otherParts.ts'
   import { expectsClass } from '../../session/openClass.svelte.ts'
+  import { thisRoom } from '../../session/thisRoom.svelte.ts'
   import { onTabClassEvent } from '../classTransport.ts'
   import EarlierResultsButton from '../student/EarlierResultsButton.svelte'
   import { admission } from './admission.svelte.ts'
@@ -132,6 +134,7 @@
     <button class="link" type="button" onclick={() => session.tab.join()}>{studentText.waiting.enterRoom}</button>
   </div>
 {:else}
+  {#if thisRoom.info?.name}<p class="small muted">{thisRoomText.noLesson}</p>{/if}
   <RoomExpiry />
 {/if}
 

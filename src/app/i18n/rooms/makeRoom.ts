@@ -41,8 +41,10 @@ export const makeRoomText = {
 
   lifetime: (days: number) =>
     `The server deletes this room ${plural(days, 'day')} after you make it, with its results.`,
-  limits: ({ maxBytes, maxDevices, maxSimulatedStudents }: RoomTerms) =>
-    `Its limits are ${plural(maxDevices, 'device')} at once, ${plural(maxSimulatedStudents, 'simulated student')} and ${byteSize(maxBytes)} of data.`,
+  limits: ({ lifetimeDays, maxBytes, maxDevices, maxSimulatedStudents }: RoomTerms) =>
+    lifetimeDays === null
+      ? `It can hold ${byteSize(maxBytes)} of data.`
+      : `Its limits are ${plural(maxDevices, 'device')} at once, ${plural(maxSimulatedStudents, 'simulated student')} and ${byteSize(maxBytes)} of data.`,
   stays: 'The room stays until you or the server’s operator deletes it.',
   recentBlocksOnly: 'It keeps only its recent blocks.',
   roomsLeft: (count: number) => `You can make ${plural(count, 'more room')}.`,

@@ -45,9 +45,10 @@ export const operatorText = {
 
   mainRoom: 'Main room',
   states: { awake: 'Awake', asleep: 'Asleep', damaged: 'Damaged', restored: 'Restored', paused: 'Paused' },
-  people: ({ connected, students }: RoomListing) => `${connected} connected, ${plural(students, 'student')}`,
+  people: ({ connected, students }: RoomListing) =>
+    `${plural(connected, 'node')} online, ${plural(students, 'student')}`,
   size: (bytes: number | null) => (bytes === null ? 'Not measured yet' : byteSize(bytes)),
-  lastUse: (usedAt: number | null, now: number) => (usedAt === null ? 'Never used' : ago(now - usedAt)),
+  lastUse: (usedAt: number | null, now: number) => (usedAt === null ? 'Not used here yet' : ago(now - usedAt)),
 
   room: {
     address: 'Address',
@@ -62,7 +63,13 @@ export const operatorText = {
       const maker = madeBy.kind === 'link' ? `With the link for ${isolate(madeBy.label)}` : makers[madeBy.kind]
       return createdAt === null ? maker : `${maker}, on ${longDate(createdAt)}`
     },
-    expires: 'Expires'
+    expires: 'Expires',
+    origin: ({ expiresAt, madeBy }: RoomListing) =>
+      madeBy.kind === 'link'
+        ? isolate(madeBy.label)
+        : expiresAt === null
+          ? ''
+          : `A visitor’s, until ${longDate(expiresAt)}`
   },
   backup: {
     start: 'Download a backup',
@@ -103,6 +110,16 @@ export const operatorText = {
       }
     }
   },
+  restoredRooms: {
+    about: (count: number) =>
+      `${plural(count, 'room')} have been restored, and sign nothing until you choose how they continue.`,
+    open: 'Force a restart of all of them…',
+    name: 'Force a restart of every restored room',
+    sure: 'Each room continues from this server’s newest block, and any later blocks are lost. Stop the server that they came from first, or their chains can fork.',
+    yes: 'Force the restarts',
+    no: 'Decide later',
+    progress: (done: number, of: number) => `${done} of ${plural(of, 'room')} restarted…`
+  },
   makerLinks: {
     heading: 'Makers’ links',
     about: 'A colleague who has such a link can make rooms, but cannot see or manage anyone else’s.',
@@ -116,7 +133,7 @@ export const operatorText = {
     use: (rooms: number, createdAt: number) => `Added on ${longDate(createdAt)}, ${plural(rooms, 'room')}.`,
     revoke: 'Revoke…',
     revokeOf: (label: string) => `Revoke the link for ${label}`,
-    sure: 'The link stops working. The rooms that were made with it stay, but their owners can start no others.',
+    sure: 'The link stops working. The rooms that were made with it stay, but their owners need a new link to start others.',
     yes: 'Revoke it',
     no: 'Keep it'
   },

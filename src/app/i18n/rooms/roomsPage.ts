@@ -20,11 +20,11 @@ export const linkText = {
   show: 'Show',
   showOf: (name: string) => `Show: ${name}`,
   share: 'Link to share',
-  shareHint: 'For your students. To join a lesson, they also enter the class code from the projector.',
+  shareHint: 'For your students, once the teacher’s screen is open. They also enter the class code from the projector.',
   qr: 'QR code of the link to share',
   localOnly:
     'These links work only on this computer. For other devices, use the address that the teacher’s screen shows.',
   keep: 'Link to keep',
   keepWarning:
-    'This link is your only key to the room, so save it somewhere private. Anyone who has it controls the room and can read your students’ names and answers.'
+    'This is the owner’s link and your only key to the room, so save it somewhere private. Anyone who has it controls the room and can read your students’ names and answers.'
 }

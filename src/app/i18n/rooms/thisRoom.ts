@@ -6,6 +6,7 @@ export const expiryTime = (at: number): string =>
 
 export const thisRoomText = {
   expiry: (at: number) => `This room is temporary. It will be deleted, with everything in it, on ${expiryTime(at)}.`,
+  noLesson: 'Here for a class? No lesson is open now. Come back when it starts, and your name stays within the class.',
   refuses: 'This room is not available at the moment.',
   gone: {
     heading: 'This room no longer exists',

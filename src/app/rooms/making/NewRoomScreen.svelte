@@ -6,7 +6,7 @@
   import { roomsPageText } from '#app/i18n/rooms/roomsPage'
   import { rememberRoom } from '#app/session/knownRooms'
   import { pageRoom, pageServer } from '../pageAddress.ts'
-  import { recallForm, rememberResult } from './formMemory.ts'
+  import { recallResult, rememberResult } from './formMemory.ts'
   import NewRoomLinks from './NewRoomLinks.svelte'
   import RevokedLink from './RevokedLink.svelte'
   import RoomForm from './RoomForm.svelte'
@@ -19,8 +19,8 @@
   /** The form for a new room, and then that room's links. */
   let { isCopy }: Props = $props()
   const server = pageServer()
-  const ask = () => (isCopy ? askPermissionToCopy(pageRoom()) : askPermission(server))
-  let result = $state.raw(recallForm().result)
+  const ask = () => (isCopy ? askPermissionToCopy(pageRoom(), server) : askPermission(server))
+  let result = $state.raw(recallResult())
   let asking = $state.raw(untrack(ask))
 
   function keep(made: MadeRoom) {

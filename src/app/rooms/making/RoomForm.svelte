@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onMount } from 'svelte'
   import { BLOCK_INTERVALS_MS, MAX_TITLE_LENGTH, ROOM_FAMILIES } from '#shared/rooms/roomSettings'
   import type { RoomSettings } from '#shared/rooms/roomSettings'
   import type { MadeRoom } from '#shared/rooms/roomsApi'
@@ -7,7 +8,7 @@
   import { describeRules } from '#app/ui/familyText'
   import { PendingRequest } from '../pendingRequest.svelte.ts'
   import RequestStatus from '../RequestStatus.svelte'
-  import { recallForm, requestIdFor } from './formMemory.ts'
+  import { interruptedSettings, submitOnce } from './formMemory.ts'
   import type { RoomMaker } from './roomMaker.ts'
 
   /** Asks for a new room's title and options, and states its terms. */
@@ -16,7 +17,7 @@
   /** A larger allowance is not worth a sentence. */
   const FEW_ROOMS = 5
 
-  const earlier = recallForm().submission?.settings
+  const earlier = interruptedSettings()
   let title = $state(earlier?.title ?? '')
   let family = $state(earlier?.family)
   let blockIntervalMs = $state(earlier?.blockIntervalMs)
@@ -25,10 +26,13 @@
   const request = new PendingRequest()
   const { terms } = $derived(maker)
 
+  const send = (settings: RoomSettings) => request.send(() => submitOnce(settings, maker), onmade)
+  onMount(() => void (earlier && send(earlier)))
+
   function submit(event: SubmitEvent) {
     event.preventDefault()
     const settings: RoomSettings = { title: title.trim(), family, blockIntervalMs, isAnchored }
-    if (settings.title !== '') return request.send(() => maker.make(settings, requestIdFor(settings)), onmade)
+    if (settings.title !== '') return send(settings)
     request.failure = text.noTitle
     return titleField.focus()
   }

@@ -30,7 +30,9 @@ export async function askPermission(server: URL): Promise<ApiResult<Permission>>
     const maker = await askAsMaker(server, kind === 'operator' ? kind : 'link', secret)
     if (maker.ok) {
       if (kind === 'offeredLink' && holdSecret('link', server, secret)) dropSecret(kind, server)
-      return { ok: true, value: { ...permission, maker: maker.value } }
+      // A broken link does not matter to someone who has a good one.
+      if (kind === 'link') dropSecret('offeredLink', server)
+      return { ok: true, value: { maker: maker.value, hasRevokedLink: permission.hasRevokedLink && kind !== 'link' } }
     }
     if (!isWrongSecret(maker)) return maker
     permission.hasRevokedLink ||= kind !== 'operator'
@@ -44,15 +46,16 @@ export async function askPermission(server: URL): Promise<ApiResult<Permission>>
 }
 
 /** Asks whether the owner of this room may start another one with its questions. */
-export async function askPermissionToCopy(room: URL): Promise<ApiResult<Permission>> {
+export async function askPermissionToCopy(room: URL, server: URL): Promise<ApiResult<Permission>> {
   const permission: Permission = { maker: null, hasRevokedLink: false }
   const secret = heldSecret('owner', room)
   if (secret === '') return { ok: true, value: permission }
 
-  const terms = await askAsOwner(room, secret, { kind: 'terms' })
+  const link = heldSecret('link', server)
+  const terms = await askAsOwner(room, secret, { kind: 'terms', link })
   if (!terms.ok) return terms
   const make: RoomMaker['make'] = (settings, requestId) =>
-    askAsOwner(room, secret, { kind: 'copy', settings, requestId })
+    askAsOwner(room, secret, { kind: 'copy', settings, requestId, link })
   return { ok: true, value: { ...permission, maker: { role: 'owner', terms: terms.value, make } } }
 }
 

@@ -8,6 +8,7 @@
   import RestoreRoom from '../RestoreRoom.svelte'
   import { ROOMS_HREFS } from '../roomsRoutes.ts'
   import MakerLinks from './MakerLinks.svelte'
+  import RestoredRooms from './RestoredRooms.svelte'
   import RoomDialog from './RoomDialog.svelte'
   import { needsAttention } from './roomRows.ts'
   import RoomTable from './RoomTable.svelte'
@@ -46,6 +47,7 @@
     {#if visitorsMakeRooms}{text.visitors}{/if}
     {#if troubled > 0}<strong>{text.needAttention(troubled)}</strong>{/if}
   </p>
+  <RestoredRooms rooms={rooms.filter(({ halt }) => halt === 'restored')} {watch} />
   <RoomTable {rooms} {server} now={watch.listedAt} onmanage={({ name }) => (managedName = name)} />
   <div class="tools">
     <MakerLinks links={makerLinks} {watch} />

@@ -51,6 +51,9 @@
               <a class="small" href={path} target="_blank" translate="no">
                 {room.name === null ? server.host + path : path}
               </a>
+              {#if room.madeBy.kind !== 'operator'}
+                <span class="origin small muted below">{text.room.origin(room)}</span>
+              {/if}
               {#if room.problem !== null}<span class="problem small error below">{room.problem}</span>{/if}
             </th>
             <td class={['state', room.state, { flagged: needsAttention(room) }]}>{text.states[stateOf(room)]}</td>
@@ -84,6 +87,9 @@
 </section>
 
 <style>
+  .origin {
+    font-weight: normal;
+  }
   .controls {
     display: grid;
     grid-template-columns: minmax(0, 24rem) 7.5rem;

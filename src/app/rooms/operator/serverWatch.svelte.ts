@@ -48,7 +48,7 @@ export class ServerWatch {
 
   async refresh(): Promise<void> {
     const request = ++this.#requests
-    const result = await askServer(this.server, this.#secret, { kind: 'list' })
+    const result = await this.ask({ kind: 'list' })
     // A reply that a change has overtaken would put back what was changed.
     if (request < this.#shownRequest) return
     this.#shownRequest = request
@@ -59,9 +59,14 @@ export class ServerWatch {
     this.listedAt = Date.now()
   }
 
+  /** Sends one of many requests, whose effects the list shows at its usual pace. */
+  ask<Request extends ServerRequest>(call: Request): Promise<ApiResult<ServerCalls[Request['kind']]['reply']>> {
+    return askServer(this.server, this.#secret, call)
+  }
+
   /** Resolves once the list shows the request's effect. */
   async send<Request extends ServerRequest>(call: Request): Promise<ApiResult<ServerCalls[Request['kind']]['reply']>> {
-    const result = await askServer(this.server, this.#secret, call)
+    const result = await this.ask(call)
     if (result.ok) await this.refresh()
     return result
   }
