@@ -184,7 +184,7 @@ async function rooms(installation: Installation): Promise<Steps> {
       const backup = readFileSync(join(installation.home, 'saved', 'rooms', `${name}.node`))
       const { id } = await operate({ kind: 'begin-upload', bytes: backup.length })
       await post(`${UPLOAD_PATH}?id=${id}&offset=0`, backup)
-      await operate({ kind: 'restore', id })
+      await operate({ kind: 'restore', id, passphrase: '' })
       await waitFor('the restored room', async () => (await operate({ kind: 'restore-progress', id })).room !== null)
       await operate({ kind: 'continue', name, how: 'restart' })
       assert.equal((await nextFinalBlock(`${url}/r/${name}`)).networkId, networkId)

@@ -29,6 +29,7 @@
   import JoinPanel from './room/joining/JoinPanel.svelte'
   import RejoinCard from './room/joining/RejoinCard.svelte'
   import { provideOtherParts } from './room/otherParts.ts'
+  import type OtherRoomsPart from './rooms/OtherRooms.svelte'
   import { pageServer } from './rooms/pageAddress.ts'
   import FailedPart from './ui/FailedPart.svelte'
   import LoadFailureNotice from './shell/LoadFailureNotice.svelte'
@@ -40,8 +41,13 @@
   import { thisRoom } from './session/thisRoom.svelte.ts'
   import { whenLoaded } from './session/lazyLoading.ts'
 
+  interface Props {
+    session: Session
+    /** The field for a class's code, if it has been loaded so as to be in the first paint. */
+    otherRoomsPart?: { default: typeof OtherRoomsPart } | null
+  }
   /** The application shell: the header, banners, current screen, toast and open dialog. */
-  let { session }: { session: Session } = $props()
+  let { session, otherRoomsPart }: Props = $props()
 
   /** Dialogs that are loaded lazily, when the user first opens them. */
   const DIALOGS = {
@@ -173,7 +179,9 @@
   </svg>
 {/snippet}
 {#snippet otherRooms(isFolded: boolean)}
-  {#await whenLoaded(import('./rooms/OtherRooms.svelte')) then { default: OtherRooms }}<OtherRooms {isFolded} />{/await}
+  {#await otherRoomsPart ?? whenLoaded(import('./rooms/OtherRooms.svelte')) then { default: OtherRooms }}
+    <OtherRooms {isFolded} />
+  {/await}
 {/snippet}
 
 <a class="skip" href="#main" onclick={event => (event.preventDefault(), main.focus())}>{commonText.skip}</a>

@@ -162,8 +162,11 @@ async function openOnCodeField(): Promise<void> {
   thisRoom.info = { name: null, title: null, expiresAt: null, hasOtherRooms: true, visitorsMakeRooms: false }
   thisRoom.leadsToOthers = true
   const field = import('./rooms/OtherRooms.svelte').catch(() => null)
-  await Promise.race([field, new Promise(resolve => setTimeout(resolve, CLASS_TIMEOUT_MS))])
-  watchRoom(mount(App, { target, props: { session } }))
+  const otherRoomsPart = await Promise.race([
+    field,
+    new Promise<null>(resolve => setTimeout(resolve, CLASS_TIMEOUT_MS, null))
+  ])
+  watchRoom(mount(App, { target, props: { session, otherRoomsPart } }))
   startAfterPaint()
 }
 // The rooms share the front page's offline copy.

@@ -47,7 +47,7 @@
     {#if visitorsMakeRooms}{text.visitors}{/if}
     {#if troubled > 0}<strong>{text.needAttention(troubled)}</strong>{/if}
   </p>
-  <RestoredRooms rooms={rooms.filter(({ halt }) => halt === 'restored')} {watch} />
+  <RestoredRooms rooms={rooms.filter(({ halt, problem }) => halt === 'restored' && problem === null)} {watch} />
   <RoomTable {rooms} {server} now={watch.listedAt} onmanage={({ name }) => (managedName = name)} />
   <div class="tools">
     <MakerLinks links={makerLinks} {watch} />
