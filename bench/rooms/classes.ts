@@ -1,7 +1,7 @@
 /**
  * Runs three classes of thirty at once. Each is the scripted crowd in a process of its own, whose students all join,
- * report and answer a question. Two cores cannot stand in for ninety devices, so only ten of each class vote with a full
- * libp2p node, and those share their signature checks. `QUORUMBLE_CLASS_NODES=30` gives every student a node.
+ * report and answer a question. Every student votes with a full libp2p node. Those of one class share their signature
+ * checks, because two cores cannot stand in for ninety devices.
  */
 import { fork } from 'node:child_process'
 import { startServer } from '#e2e/support/server'
@@ -15,14 +15,13 @@ import type { BenchRoom } from './measuredServer.ts'
 
 const CLASSES = 3
 const STUDENTS = 30
-const NODES = Number(process.env['QUORUMBLE_CLASS_NODES'] ?? 10)
 /** The length of the measurement. */
 const MEASURED_MS = 60_000
 
 const CROWD = new URL('../../scripts/test/fixtures/crowd.ts', import.meta.url)
 
 function startCrowd({ secret, url }: BenchRoom): Disposable {
-  const options = ['--students', STUDENTS, '--members', NODES, '--nodes', NODES, '--within', 30].map(String)
+  const options = ['--students', STUDENTS, '--members', STUDENTS, '--nodes', STUDENTS, '--within', 30].map(String)
   return fork(CROWD, [`${url}/#/class/teacher=${secret}`, ...options], {
     stdio: ['ignore', 'ignore', 'inherit', 'ipc']
   })
@@ -30,7 +29,7 @@ function startCrowd({ secret, url }: BenchRoom): Disposable {
 
 async function hasGathered(room: BenchRoom): Promise<boolean> {
   const { pupils } = (await teach(room)).board!
-  return pupils.length === STUDENTS && pupils.filter(({ votes }) => votes).length === NODES
+  return pupils.length === STUDENTS && pupils.filter(({ votes }) => votes).length === STUDENTS
 }
 
 async function rowOf(room: BenchRoom, index: number): Promise<Row> {
@@ -46,7 +45,7 @@ async function rowOf(room: BenchRoom, index: number): Promise<Row> {
 }
 
 export async function classes(program: string): Promise<Row[]> {
-  if (!Number.isInteger(NODES) || NODES < 3 || NODES > STUDENTS)
+  if (!Number.isInteger(STUDENTS) || STUDENTS < 3 || STUDENTS > STUDENTS)
     throw new Error(`QUORUMBLE_CLASS_NODES must be a number from 3 to ${STUDENTS}.`)
   await using server = await startServer({ program })
   using crowds = new DisposableStack()
