@@ -45,8 +45,6 @@ async function rowOf(room: BenchRoom, index: number): Promise<Row> {
 }
 
 export async function classes(program: string): Promise<Row[]> {
-  if (!Number.isInteger(STUDENTS) || STUDENTS < 3 || STUDENTS > STUDENTS)
-    throw new Error(`QUORUMBLE_CLASS_NODES must be a number from 3 to ${STUDENTS}.`)
   await using server = await startServer({ program })
   using crowds = new DisposableStack()
   const rooms = await Promise.all(listOf(CLASSES, i => makeRoom(server, `Class ${i + 1}`)))
