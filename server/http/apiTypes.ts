@@ -119,6 +119,8 @@ export interface ApiResponses {
     storage: StorageStatus['state']
     /** Set while the room sleeps because nobody uses it. The other fields then say how it was when it fell asleep. */
     asleep?: true
+    /** Set if the main room cannot be opened, although the server runs its other rooms. */
+    damaged?: true
   }
   getMetrics: string
 }

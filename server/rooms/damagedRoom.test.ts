@@ -42,8 +42,9 @@ it.each(Object.keys(DAMAGES))('fails alone, and tells only the operator why: %s'
     expect(refused.status).toBe(503)
     expect(await refused.json()).toEqual({ code: 'room-damaged', message: expect.not.stringContaining(server.data) })
     expect(await room.listing()).toMatchObject({ state: 'damaged', problem: expect.stringContaining(server.data) })
-    expect((await room.get('healthz')).status).toBe(503)
   }
+  expect((await again.room(first).get('healthz')).status).toBe(503)
+  expect(await (await again.main.get('healthz')).json()).toMatchObject({ ok: true, damaged: true })
   expect(again.lines.filter(line => line.startsWith(`[${first.name}] The room cannot be opened.`))).toHaveLength(1)
   await again.room(second).finalises()
   expect((await again.operate({ kind: 'delete', name: first.name })).status).toBe(200)

@@ -36,7 +36,8 @@ const gauge = (name: string, help: string, value: number): Family => ({
 })
 
 export function sendHealthOfClosed(request: IncomingMessage, response: ServerResponse, slot: RoomSlot): void {
-  if (slot.problem !== null)
+  // A supervisor that restarted the server for its main room would interrupt all the others, and repair nothing.
+  if (slot.problem !== null && slot.name !== null)
     return sendError(request, response, 503, {
       code: 'room-damaged',
       message: 'The room cannot be opened. The operator’s screen and the log give the cause.'
@@ -48,7 +49,7 @@ export function sendHealthOfClosed(request: IncomingMessage, response: ServerRes
     finalHeight,
     paused: halt !== null,
     storage: 'ok',
-    asleep: true
+    ...(slot.problem === null ? { asleep: true } : { damaged: true })
   }
   sendJson(request, response, 200, body, CORS_HEADERS)
 }

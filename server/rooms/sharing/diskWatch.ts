@@ -51,7 +51,6 @@ export async function watchDisk(
     room.freeze(reason)
     if (reason === null) return report.info('The room has disk space again, and continues.')
     const canBeRaised = limit.isAdjustable && reason !== DISK_LOW
-    // A room's reporter takes a flag after a space for one that concerns only the main room.
     report.warn(canBeRaised ? `${reason.message} The server’s option for that is "--room-disk".` : reason.message)
   }
   await check()
