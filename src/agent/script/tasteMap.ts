@@ -10,6 +10,16 @@ export type Square = readonly [x: number, y: number]
 export const TURN_BLOCKS = 8
 export const DEFAULT_TURNS = 25
 
+/** On level 2, memes move slowly and an ally lends what its listeners lend it. */
+export const MATCH_LEVELS = [1, 2] as const
+export type MatchLevel = (typeof MATCH_LEVELS)[number]
+
+/** Returns where a meme gets in one turn of level 2, in which it moves like a chess king. A first meme goes anywhere. */
+export function stepTowards(from: Square | null, to: Square): Square {
+  if (from === null) return to
+  return [from[0] + Math.sign(to[0] - from[0]), from[1] + Math.sign(to[1] - from[1])]
+}
+
 /** Returns the square that is nearest to a point, which may lie outside the map. */
 export function nearestSquare(x: number, y: number): Square {
   const onMap = (value: number): number => Math.max(0, Math.min(MAP_SIZE - 1, Math.round(value)))

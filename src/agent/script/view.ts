@@ -7,7 +7,7 @@
 import type { ConflictChoice, SeenConflict } from '#shared/social/conflicts'
 import type { Personality } from '#core/opinions/personalities'
 import type { Favour, SeenBacking } from './backing.ts'
-import type { Square } from './tasteMap.ts'
+import type { MatchLevel, Square } from './tasteMap.ts'
 
 /**
  * The heap limit for one script call. The view and the built-in objects use about a third of a MiB
@@ -136,6 +136,7 @@ export interface ScriptChoice {
 
 /** The last turn of a match. A room has no listeners, so there this is always the empty map of a first turn. */
 export interface ScriptMatch {
+  readonly level: MatchLevel
   readonly size: number
   /** The turn that is being decided, counted from 1. */
   readonly turn: number
@@ -152,6 +153,10 @@ export interface ScriptMatch {
     readonly like: number
     /** Its ally's key. */
     readonly ally: string | null
+    /** The tickets that it lends to an ally, where an entry's own is 1. On level 2, that is what its listeners lend it. */
+    readonly lends: number
+    /** The keys of the entries with which it cannot ally again. It is empty on level 1. */
+    readonly formerAllies: readonly string[]
     /** Its score so far. */
     readonly score: number
   }[]

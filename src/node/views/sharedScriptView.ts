@@ -36,7 +36,7 @@ export interface OwnInput extends Pick<
   readonly suggested: ScriptBacking['suggested']
 }
 
-const EMPTY_MAP: ScriptMatch = { size: MAP_SIZE, turn: 1, turns: DEFAULT_TURNS, entries: [], listeners: [] }
+const EMPTY_MAP: ScriptMatch = { level: 1, size: MAP_SIZE, turn: 1, turns: DEFAULT_TURNS, entries: [], listeners: [] }
 
 /** Scripts use numbers rather than bigints, so an amount is clamped to the largest safe integer. */
 export function toSafeNumber(amount: bigint): number {

@@ -1,8 +1,13 @@
 /** What a match produces. Everywhere, an entry is named by its index among the entrants that play. */
 import type { PictureChoice } from '#agent/script/scriptMeme'
-import type { Square } from '#agent/script/tasteMap'
+import type { MatchLevel, Square } from '#agent/script/tasteMap'
 import type { ScriptView } from '#agent/script/view'
 import type { ContestSettings, Entrant, EntryProblem } from '../contest/contest.ts'
+
+export interface MatchSettings extends ContestSettings {
+  /** If omitted, the level is 1. */
+  readonly level?: MatchLevel
+}
 
 /** `drawPicture` turns it into a picture. */
 export interface PlacedMeme extends PictureChoice {
@@ -16,6 +21,8 @@ export interface EntryTurn {
   readonly ally: number | null
   /** The entry to which it has offered an alliance. The offer can be accepted in the next turn only. */
   readonly offer: number | null
+  /** The tickets that its ally lends it after this turn, where its own is 1. Files of 0.10.0 lack it. */
+  readonly lent?: number
   /** Its chance of the next block after this turn, as a multiple of an equal share. */
   readonly chance: number
   /** Its mean chance up to the end of this turn, in the same unit. */
@@ -61,6 +68,8 @@ export interface EntryResult {
   readonly failedTurns: number
   /** The first error of its script. */
   readonly problem: ScriptProblem | null
+  /** The most fuel that its script used in one turn, in permille. Files of 0.10.0 lack it. */
+  readonly peakFuel?: number
 }
 
 /** A move that a person makes for an entrant of the kind `hand`. */
@@ -75,6 +84,7 @@ export interface SeedJob {
   readonly entrants: readonly Entrant[]
   readonly seed: number
   readonly blocks: number
+  readonly level?: MatchLevel | undefined
   /** Whether the result includes `replay`. */
   readonly records?: boolean
   /** The entry whose views and decisions the result includes. */
@@ -86,6 +96,8 @@ export interface MatchReplay {
   readonly turns: readonly MatchTurn[]
   /** One log for each entry. A log can reveal its script, so show it only to the author. */
   readonly logs: readonly (readonly LogLine[])[]
+  /** For each entry, the fuel that its script used in each turn, in permille. Files of 0.10.0 lack it. */
+  readonly fuel?: readonly (readonly number[])[]
 }
 
 export interface SeedResult {
@@ -100,7 +112,7 @@ export interface SeedResult {
 
 /** A whole match, or as much of it as has been played. */
 export interface MatchResults {
-  readonly settings: ContestSettings
+  readonly settings: MatchSettings
   /** Those that play. */
   readonly entrants: readonly Entrant[]
   /** Those that cannot play, each with its problem. */

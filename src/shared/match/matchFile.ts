@@ -1,6 +1,6 @@
 /** A saved match: its entries with their code, its results, and the replay of its first seed. */
 import * as v from 'valibot'
-import { MAP_SIZE } from '#agent/script/tasteMap'
+import { MAP_SIZE, MATCH_LEVELS } from '#agent/script/tasteMap'
 import { SCENES, STICKERS } from '#agent/pictures/scenes'
 import type { SceneName, StickerName } from '#agent/pictures/scenes'
 import { fail, ok } from '#core/result'
@@ -9,8 +9,8 @@ import { MAX_CONTEST_BLOCKS, MAX_SEEDS } from '../contest/contest.ts'
 import type { MatchResults } from './match.ts'
 
 const FORMAT = 'quorumble match'
-/** The version of the file's format. CONTRIBUTING says how to add one. */
-const VERSION = 1
+/** The version that is written. Version 1 has no level, so an earlier release would play a file of level 2 by the wrong rules. */
+const VERSION = 2
 /** The largest saved match that is read. It holds a hundred of the longest scripts, and their logs. */
 export const MAX_MATCH_FILE_BYTES = 100 * 1024 * 1024
 /** How every saved match begins. */
@@ -39,7 +39,14 @@ const meme = v.object({
 
 const turn = v.object({
   entries: v.array(
-    v.object({ meme: v.nullable(meme), ally: entry, offer: entry, chance: v.number(), score: v.number() })
+    v.object({
+      meme: v.nullable(meme),
+      ally: entry,
+      offer: entry,
+      lent: v.exactOptional(v.number()),
+      chance: v.number(),
+      score: v.number()
+    })
   ),
   listeners: v.array(v.object({ square, love: entry, like: entry })),
   proposers: v.array(count)
@@ -61,16 +68,27 @@ const seedResult = v.object({
       blocksWon: count,
       memes: count,
       failedTurns: count,
+      peakFuel: v.exactOptional(count),
       problem: v.nullable(v.object({ ...problemFields, seed: count, turn: count }))
     })
   ),
   replay: v.exactOptional(
-    v.object({ seed: count, turns: v.pipe(v.array(turn), v.nonEmpty()), logs: v.array(v.array(logLine)) })
+    v.object({
+      seed: count,
+      turns: v.pipe(v.array(turn), v.nonEmpty()),
+      logs: v.array(v.array(logLine)),
+      fuel: v.exactOptional(v.array(v.array(count)))
+    })
   )
 })
 
 const savedMatch = v.object({
-  settings: v.object({ firstSeed: count, seeds: between(1, MAX_SEEDS), blocks: between(1, MAX_CONTEST_BLOCKS) }),
+  settings: v.object({
+    firstSeed: count,
+    seeds: between(1, MAX_SEEDS),
+    blocks: between(1, MAX_CONTEST_BLOCKS),
+    level: v.exactOptional(v.picklist(MATCH_LEVELS))
+  }),
   entrants: v.array(entrant),
   refused: v.array(v.object({ ...entrant.entries, problem: v.object(problemFields) })),
   seeds: v.array(seedResult),
@@ -90,7 +108,7 @@ export function parseMatchFile(text: string): Result<SavedMatch> {
   const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), v.looseObject({ format: v.literal(FORMAT) })), text)
   if (!parsed.success)
     return fail('not-a-match', 'This is not a saved match, or it is cut short. Save the match again.')
-  if (parsed.output.version !== VERSION)
+  if (parsed.output.version !== 1 && parsed.output.version !== VERSION)
     return fail('newer-match', 'This match was saved by a newer release. Update Quorumble to open it.')
   const match = v.safeParse(savedMatch, parsed.output)
   return match.success && namesOnlyItsEntrants(match.output)
@@ -106,6 +124,7 @@ function namesOnlyItsEntrants({ entrants, seeds }: MatchResults): boolean {
       isComplete(entries) &&
       (replay === undefined ||
         (isComplete(replay.logs) &&
+          isComplete(replay.fuel ?? entrants) &&
           replay.turns.every(
             turn =>
               isComplete(turn.entries) &&

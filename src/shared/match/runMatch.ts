@@ -1,8 +1,8 @@
 /** Plays the seeds of a match on several lanes at once. The page and `quorumble try` share this schedule. */
 import { MAX_SCRIPT_LENGTH } from '#agent/config/config'
 import { configProblemOf } from '../contest/configProblem.ts'
-import type { ContestSettings, Entrant, EntryProblem } from '../contest/contest.ts'
-import type { MatchResults, SeedJob, SeedResult } from './match.ts'
+import type { Entrant, EntryProblem } from '../contest/contest.ts'
+import type { MatchResults, MatchSettings, SeedJob, SeedResult } from './match.ts'
 
 /** Plays one seed at a time, usually on a thread of its own. */
 export type Lane = (job: SeedJob) => Promise<SeedResult>
@@ -32,11 +32,11 @@ interface Options {
 /** The results do not depend on the number of lanes. */
 export async function runMatch(
   candidates: readonly Entrant[],
-  settings: ContestSettings,
+  settings: MatchSettings,
   lanes: readonly Lane[],
   { follow, onSeed }: Options = {}
 ): Promise<MatchResults> {
-  const { firstSeed, blocks } = settings
+  const { firstSeed, blocks, level } = settings
   const entrants: Entrant[] = []
   const refused: Entrant[] = []
   for (const entrant of candidates) {
@@ -59,7 +59,7 @@ export async function runMatch(
     while (nextSeed < endSeed) {
       const seed = nextSeed++
       const extras = seed === firstSeed && { records: true, ...(followed >= 0 && { follow: followed }) }
-      played.push(await play({ entrants, seed, blocks, ...extras }))
+      played.push(await play({ entrants, seed, blocks, level, ...extras }))
       onSeed?.(results())
     }
   }

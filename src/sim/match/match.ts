@@ -132,6 +132,7 @@ export class Match {
       return { square, distance: Math.round(distanceOf(square, listener)) }
     }
     const match: ScriptMatch = {
+      level: this.job.level ?? 1,
       size: MAP_SIZE,
       turn: this.turns.length + 1,
       turns: turnsIn(this.job.blocks),
@@ -145,6 +146,8 @@ export class Match {
           love: this.#listeners.filter(({ love }) => love === seat).length,
           like: this.#listeners.filter(({ like }) => like === seat).length,
           ally: ally === null ? null : keyAt(ally),
+          lends: 1,
+          formerAllies: [],
           score: this.#blocks === 0 ? 1 : Math.round((1000 * chances) / this.#blocks) / 1000
         }
       }),
