@@ -1,19 +1,25 @@
-/** Ranks the entries of a match by their one score, and marks the leads that chance could explain. */
+/** Ranks the entries of a match by their one score, so that rivals whom chance could have swapped share a place. */
 import type { Entrant } from '../contest/contest.ts'
 import { compareText, describeProblem } from '../contest/contestEntrants.ts'
 import { estimate } from '../contest/contestRanking.ts'
 import type { Estimate } from '../contest/contestRanking.ts'
 import type { EntryResult, MatchResults, ScriptProblem } from './match.ts'
 import { turnsIn } from './rules.ts'
+import { placesOf, ROUNDING } from './sharedPlaces.ts'
 
 export interface MatchStanding {
   readonly entrant: Entrant
   /** Its index among the entrants that play. */
   readonly index: number
-  /** Counts from 1. Equal scores share a rank. */
+  /** Counts from 1. Entries that the seeds cannot tell apart share a rank (sharedPlaces.ts). */
   readonly rank: number
+  /** Whether another entry has the same rank. */
+  readonly isShared: boolean
   readonly score: Estimate
-  /** Whether it is ahead of the next entry by more than the noise. Null for the last one, and with too few seeds. */
+  /**
+   * Whether the next entry has a lower place, and trails this one by more than chance could explain. Null for the last
+   * entry, and with too few seeds, when the order is only that of the scores.
+   */
   readonly clearLead: boolean | null
   /** One result for each seed. */
   readonly results: readonly EntryResult[]
@@ -23,13 +29,17 @@ export interface MatchStanding {
 
 export const formatScore = (score: number): string => score.toFixed(2)
 
-/** Scores that differ by less than this differ only in the rounding of their sums. */
-const ROUNDING = 1e-9
+/** Subtracts two scores as they are shown, so that a reader's own subtraction gives the same. */
+export const shownDifference = (score: number, other: number): number =>
+  Number(formatScore(Number(formatScore(score)) - Number(formatScore(other))))
+
+export const formatChange = (change: number): string => `${change < 0 ? '−' : '+'}${formatScore(Math.abs(change))}`
 
 /** Compares seed by seed, which cancels the luck that a seed brings to both. */
 export const leadOf = (one: readonly EntryResult[], other: readonly EntryResult[]): Estimate =>
   estimate(one.map(({ score }, seed) => score - other[seed]!.score))
 
+/** Returns the standings from the highest score. */
 export function rankMatch({ entrants, seeds }: MatchResults): MatchStanding[] {
   if (seeds.length === 0) return []
   const rows = entrants.map((entrant, index) => {
@@ -37,19 +47,26 @@ export function rankMatch({ entrants, seeds }: MatchResults): MatchStanding[] {
     const problem = results.find(result => result.problem !== null)?.problem ?? null
     return { entrant, index, results, problem, score: estimate(results.map(({ score }) => score)) }
   })
-  const isAhead = (a: { score: Estimate }, b: { score: Estimate }): boolean => a.score.mean - b.score.mean > ROUNDING
-  const ranked = rows.map(row => ({ ...row, rank: 1 + rows.filter(other => isAhead(other, row)).length }))
-  ranked.sort((a, b) => a.rank - b.rank || compareText(a.entrant.name, b.entrant.name) || a.index - b.index)
-  return ranked.map((row, place) => {
-    const next = ranked[place + 1]
+  rows.sort((a, b) => gapBetween(b, a) || compareText(a.entrant.name, b.entrant.name) || a.index - b.index)
+  const ranks = placesOf(rows.map(({ results }) => results.map(({ score }) => score)))
+  return rows.map((row, position) => {
+    const rank = ranks[position]!
+    const sharesWithNext = ranks[position + 1] === rank
+    const next = rows[position + 1]
     const lead = next && leadOf(row.results, next.results)
-    return { ...row, clearLead: lead?.margin == null ? null : lead.mean > lead.margin + ROUNDING }
+    const clearLead = lead?.margin == null ? null : !sharesWithNext && lead.mean > lead.margin + ROUNDING
+    return { ...row, rank, isShared: sharesWithNext || ranks[position - 1] === rank, clearLead }
   })
 }
 
-/** Returns the weakest house agent that an entry has not passed, or null if it leads them all. */
+function gapBetween(one: { score: Estimate }, other: { score: Estimate }): number {
+  const lead = one.score.mean - other.score.mean
+  return Math.abs(lead) > ROUNDING ? lead : 0
+}
+
+/** Returns the weakest house agent whose score an entry has not passed, or null if it has passed them all. */
 export const nextToBeat = (standings: readonly MatchStanding[], own: MatchStanding): MatchStanding | null =>
-  standings.findLast(({ entrant, rank }) => entrant.kind === 'house' && rank <= own.rank) ?? null
+  standings.findLast(rival => rival.entrant.kind === 'house' && gapBetween(own, rival) <= 0) ?? null
 
 /** Says when a script failed, where, and why. */
 export function describeFailure({ entrant, results, problem }: MatchStanding): string | null {
