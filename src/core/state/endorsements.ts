@@ -50,10 +50,13 @@ export function withVerdict(table: readonly Endorsement[], { endorses, ...entry 
   return kept.length < MAX_ENDORSEMENTS ? [...kept, entry] : kept
 }
 
+/** Whether an endorsement has expired by the end of the block at `height`. */
+export const hasExpired = (entry: Endorsement, height: number): boolean => entry.height + ENDORSEMENT_BLOCKS <= height
+
 /** Drops the endorsements that have expired by the end of the block at `height`, and adds that block's. */
 export function writeEndorsements(edit: StateEdit, height: number, verdicts: readonly Verdict[]): void {
   const before = endorsementsOf(edit)
-  const current = before.filter(entry => entry.height + ENDORSEMENT_BLOCKS > height)
+  const current = before.filter(entry => !hasExpired(entry, height))
   if (verdicts.length === 0 && current.length === before.length) return
   const table = verdicts.reduce(withVerdict, current)
   for (const [index, number] of ENDORSEMENT_RECORD_NUMBERS.entries()) {

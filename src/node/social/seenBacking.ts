@@ -3,7 +3,9 @@ import type { SeenBacking, SeenEndorsement } from '#agent/script/backing'
 import { cachedHex } from '#core/encoding/bytes'
 import { settledAgents } from '#core/families/common'
 import { BACKING_POINTS, lendersOf, pointsOf } from '#core/families/midnight/backing'
+import type { Lender } from '#core/families/midnight/backing'
 import { chancesOf } from '#core/families/midnight/chances'
+import type { Chances } from '#core/families/midnight/chances'
 import { isBacked } from '#core/families/midnight/rules'
 import { nameFromBytes } from '#core/names'
 import type { AgentRecord, Genesis } from '#core/schema'
@@ -39,13 +41,25 @@ export function seenDraw(genesis: Genesis, state: WorldState): Omit<SeenBacking,
   if (!isBacked(state.config)) return null
   const records = settledAgents(state, genesis.heartbeatTtl)
   const lenders = lendersOf(state, records)
-  const { tickets, ofProposers } = chancesOf(records.length, lenders)
-  const proposers = records.map((record, i) => ({ ...identityOf(record), chance: Math.round(1000 * ofProposers[i]!) }))
+  const chances = chancesOf(records.length, lenders)
+  return describeDraw(records.map(identityOf), lenders, chances, position => identityOf(state.agentAt(position)))
+}
+
+type Identity = ReturnType<typeof identityOf>
+
+/** @param identityAt names the member at a registry position */
+export function describeDraw(
+  identities: readonly Identity[],
+  lenders: readonly Lender[],
+  { tickets, ofProposers }: Chances,
+  identityAt: (position: number) => Identity
+): Omit<SeenBacking, 'endorsed' | 'isReacting'> {
+  const proposers = identities.map((identity, i) => ({ ...identity, chance: Math.round(1000 * ofProposers[i]!) }))
   return {
     tickets,
     proposers,
     lenders: lenders.map(({ position, backs }) => ({
-      ...identityOf(state.agentAt(position)),
+      ...identityAt(position),
       backs: backs.map(({ proposer, reason }) => ({
         key: proposers[proposer]!.key,
         reason,

@@ -20,8 +20,8 @@ import { decodeOpinion } from '#core/opinions/opinion'
 import { payloadOf } from '#core/transactions/dispatcher'
 import type { NodeCore } from '../full/nodeCore.ts'
 import { socialMomentOf } from '../social/socialAgent.ts'
-import { scriptViews, toSafeNumber } from './sharedScriptView.ts'
-import type { OwnInput } from './sharedScriptView.ts'
+import { toSafeNumber, viewOfState } from './stateScriptView.ts'
+import type { OwnInput } from './stateScriptView.ts'
 
 /** The state of a node at one point in time, from which a view is built. */
 export interface ScriptViewInput {
@@ -47,12 +47,10 @@ export function scriptView(
   const proposer = toHex(parent.header.proposer)
   const moment = own?.status === AGENT_ACTIVE ? socialMomentOf(core, parent, state, own) : null
   const favour = moment?.backing ? chooseFavour(moment, moment.backing) : null
-  const viewOf = scriptViews(core.rules, state, {
+  return viewOfState(core.rules, state, core.publicKey, {
     now,
     wins: winsUpTo(core, parent, state),
-    captionOf: meme => captionOf(core, parent, meme)
-  })
-  return viewOf(core.publicKey, {
+    captionOf: meme => captionOf(core, parent, meme),
     head: { height: parent.height, hash: parent.hash, finalHeight, proposer, maker: proposer },
     turn: rank === null ? null : { rank },
     mempool: {

@@ -21,7 +21,7 @@ export interface EntryTurn {
   readonly ally: number | null
   /** The entry to which it has offered an alliance. The offer can be accepted in the next turn only. */
   readonly offer: number | null
-  /** The tickets that its ally lends it after this turn, where its own is 1. Files of 0.10.0 lack it. */
+  /** The tickets that its ally lends it after this turn. A listener has one. Files of 0.10.0 lack it. */
   readonly lent?: number
   /** Its chance of the next block after this turn, as a multiple of an equal share. */
   readonly chance: number
@@ -102,7 +102,7 @@ export interface MatchReplay {
 
 export interface SeedResult {
   readonly seed: number
-  /** The last state root, which is the same wherever this seed is played with these entrants. */
+  /** A hash of every move, which is the same wherever this seed is played with these entrants. */
   readonly fingerprint: string
   readonly entries: readonly EntryResult[]
   readonly replay?: MatchReplay

@@ -28,6 +28,8 @@ export class Entry implements Viewer {
   chances = 0
   blocksWon = 0
   memes = 0
+  /** The fuel that its script has used in each turn, in permille. It is empty without a script. */
+  readonly fuel: number[] = []
   readonly #random: Random
 
   constructor(entrant: Entrant, seat: number, seed: number, sandbox: ScriptRunner) {
@@ -60,18 +62,24 @@ export class Entry implements Viewer {
     }
     if (script.isStopped) {
       script.failedTurns++
+      this.fuel.push(0)
       return null
     }
     const view = viewOf(this)
     const { social, answer } = await script.decide(view)
     this.calls?.push({ view, answer })
+    this.fuel.push(script.fuelMilli)
     return social
   }
 
-  /** @param ally a seat */
+  /**
+   * On level 2, an entry keeps its ally while it courts another.
+   * @param ally a seat
+   */
   decisionOf({ square, ally }: HandMove, { match, pacts }: TurnFacts): SocialDecision {
+    const leavesAlly = match.level === 1 || ally === null
     const unwanted = pacts.filter(
-      pact => pact.isActive && involves(pact, this.seat) && partnerIn(pact, this.seat) !== ally
+      pact => leavesAlly && pact.isActive && involves(pact, this.seat) && partnerIn(pact, this.seat) !== ally
     )
     return {
       meme: { square, text: '', tags: [], references: [], targets: [] },
@@ -89,6 +97,7 @@ export class Entry implements Viewer {
       blocksWon,
       memes,
       failedTurns: script?.failedTurns ?? 0,
+      ...(script !== null && { peakFuel: Math.max(0, ...this.fuel) }),
       problem: error ? { part: 'script', seed, turn: error.turn, line: error.line, message: error.text } : null
     }
   }

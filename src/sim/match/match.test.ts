@@ -241,7 +241,7 @@ describe('the results of a match', () => {
     const text = formatMatchFile(results)
     expect(parseMatchFile(text)).toEqual({ ok: true, value: results })
     expect(parseMatchFile(text.slice(0, -20))).toMatchObject({ code: 'not-a-match' })
-    expect(parseMatchFile(text.replace('"version":1', '"version":2'))).toMatchObject({ code: 'newer-match' })
+    expect(parseMatchFile(text.replace('"version":2', '"version":3'))).toMatchObject({ code: 'newer-match' })
     expect(parseMatchFile(text.replace(/"love":\d/, '"love":7'))).toMatchObject({ code: 'damaged-match' })
   })
 })

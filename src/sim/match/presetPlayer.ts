@@ -47,8 +47,12 @@ export function presetMove(
     around === null
       ? nearestSquare(random.below(MAP_SIZE), random.below(MAP_SIZE))
       : nearestSquare(around[0] + random.between(-reach, reach), around[1] + random.between(-reach, reach))
-  const singles = match.entries.filter(entry => entry !== own && entry.ally === null).map(({ key }) => key)
-  const wantsAlly = social.allianceFormation && social.relationshipStrategy !== 'hermit' && singles.length > 0
+  const isFree = (entry: Entry): boolean =>
+    entry !== own && entry.ally === null && !own.formerAllies.includes(entry.key)
+  const singles = match.entries.filter(isFree).map(({ key }) => key)
+  // On level 2, a further offer would trade its ally for a stranger.
+  const mayAsk = singles.length > 0 && (match.level === 1 || own.ally === null)
+  const wantsAlly = social.allianceFormation && social.relationshipStrategy !== 'hermit' && mayAsk
   return {
     meme: meme.enabled ? { square, text: '', tags: [], references: [], targets: [] } : null,
     words: [],

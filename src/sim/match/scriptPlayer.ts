@@ -20,6 +20,8 @@ export class ScriptPlayer {
   memory: unknown = null
   readonly log: LogLine[] = []
   failedTurns = 0
+  /** The fuel that the latest call used, in permille. */
+  fuelMilli = 0
   #strikes = 0
 
   constructor(source: string, bounds: DecisionBounds, sandbox: ScriptRunner) {
@@ -38,7 +40,8 @@ export class ScriptPlayer {
    */
   async decide(view: ScriptView): Promise<{ social: SocialDecision | null; answer: string | null }> {
     const { turn } = view.match
-    const { result, output = [] } = await this.#call(view)
+    const { result, output = [], fuelMilli } = await this.#call(view)
+    this.fuelMilli = fuelMilli
     for (const text of output) this.log.push({ turn, kind: 'log', text, line: null })
     if (!result.ok) {
       if (result.code === 'unavailable') throw new Error(result.message)

@@ -1,7 +1,4 @@
-/**
- * Builds the part of a script's view that comes from the chain. A room builds it for one agent. A match reads the
- * state once in each turn, and then adds little for each entry.
- */
+/** Builds the part of a script's view that comes from the chain. */
 import { chanceOf } from '#agent/script/backing'
 import { DEFAULT_TURNS, MAP_SIZE } from '#agent/script/tasteMap'
 import { VIEW_AGENTS, VIEW_MEMES } from '#agent/script/view'
@@ -17,18 +14,13 @@ import type { WorldState } from '#core/state/worldState'
 import { endorsedBy, seenDraw } from '../social/seenBacking.ts'
 import { modeName } from './nodeViews.ts'
 
-/** What is the same for every agent, and is not in the state. */
-export interface SharedInput extends Pick<ScriptView, 'now'>, Pick<ScriptBacking, 'wins'> {
-  readonly captionOf: (meme: MemeRecord) => string
-  /** Left out in a room. */
-  readonly match?: ScriptMatch
-}
-
-/** What only one agent's node knows. */
+/** What the agent's node knows beyond the state. */
 export interface OwnInput extends Pick<
   ScriptView,
-  'head' | 'turn' | 'mempool' | 'peers' | 'opinions' | 'limits' | 'memory'
+  'head' | 'turn' | 'mempool' | 'peers' | 'opinions' | 'limits' | 'memory' | 'now'
 > {
+  readonly wins: ScriptBacking['wins']
+  readonly captionOf: (meme: MemeRecord) => string
   /** Null while the agent is not active on the chain. */
   readonly social: Omit<ScriptSocial, 'memes'> | null
   /** The memes to which it has sent a reaction that is not in the state yet. */
@@ -43,60 +35,52 @@ export function toSafeNumber(amount: bigint): number {
   return amount > BigInt(Number.MAX_SAFE_INTEGER) ? Number.MAX_SAFE_INTEGER : Number(amount)
 }
 
-/** @returns the function that builds one agent's view */
-export function scriptViews(
-  rules: ChainRules,
-  state: WorldState,
-  { now, wins, captionOf, match }: SharedInput
-): (publicKey: Uint8Array, own: OwnInput) => ScriptView {
+export function viewOfState(rules: ChainRules, state: WorldState, publicKey: Uint8Array, input: OwnInput): ScriptView {
+  const { now, wins, captionOf, social, answered, suggested, memory, ...local } = input
   const { blockIntervalMs, slotMs } = state.config
-  // The listeners of a match are registered after its entries, and cannot be addressed.
-  const agents = state.agentsFrom(0, Math.min(match?.entries.length ?? Infinity, VIEW_AGENTS)).map(agentOf)
+  const agents = state.agentsFrom(0, VIEW_AGENTS).map(agentOf)
   const memes = memesOf(state, captionOf)
   const draw = seenDraw(rules.genesis, state)
   const proposers = draw?.proposers.toSorted((a, b) => b.chance - a.chance).slice(0, VIEW_AGENTS) ?? []
-
-  return (publicKey, { social, answered, suggested, memory, ...local }) => {
-    const key = cachedHex(publicKey)
-    const position = state.positionOf(publicKey)
-    const me = position === null ? unregisteredAgent(key) : agentOf(state.agentAt(position))
-    const others = agents.filter(agent => agent.key !== key)
-    const lenders = draw?.lenders ?? []
-    const ownLenders = [
-      ...lenders.filter(lender => lender.key === key),
-      ...lenders.filter(({ backs }) => backs.some(proposer => proposer.key === key))
-    ]
-    return {
-      height: state.height + 1,
-      now,
-      rules: { family: rules.familyOf(state).name, mode: modeName(state.config), blockIntervalMs, slotMs },
-      ...local,
-      me,
-      agents: (position === null ? others : [me, ...others]).slice(0, VIEW_AGENTS),
-      social: social && {
-        ...social,
-        memes: memes.map(({ meme, reactors }) => ({
-          ...meme,
-          mine: meme.by === key,
-          answered: reactors.includes(position!) || answered.includes(meme.id)
-        }))
-      },
-      backing: draw && {
-        tickets: draw.tickets,
-        chance: chanceOf(draw, key) ?? 0,
-        proposers,
-        lenders: [...new Set(match ? ownLenders : [...ownLenders, ...lenders])].slice(0, VIEW_AGENTS),
-        endorsed: endorsedBy(state, position),
-        wins,
-        suggested
-      },
-      match: match ?? EMPTY_MAP,
-      memory
-    }
+  const key = cachedHex(publicKey)
+  const position = state.positionOf(publicKey)
+  const me = position === null ? unregisteredAgent(key) : agentOf(state.agentAt(position))
+  const others = agents.filter(agent => agent.key !== key)
+  const lenders = draw?.lenders ?? []
+  const ownLenders = [
+    ...lenders.filter(lender => lender.key === key),
+    ...lenders.filter(({ backs }) => backs.some(proposer => proposer.key === key))
+  ]
+  return {
+    height: state.height + 1,
+    now,
+    rules: { family: rules.familyOf(state).name, mode: modeName(state.config), blockIntervalMs, slotMs },
+    ...local,
+    me,
+    agents: (position === null ? others : [me, ...others]).slice(0, VIEW_AGENTS),
+    social: social && {
+      ...social,
+      memes: memes.map(({ meme, reactors }) => ({
+        ...meme,
+        mine: meme.by === key,
+        answered: reactors.includes(position!) || answered.includes(meme.id)
+      }))
+    },
+    backing: draw && {
+      tickets: draw.tickets,
+      chance: chanceOf(draw, key) ?? 0,
+      proposers,
+      lenders: [...new Set([...ownLenders, ...lenders])].slice(0, VIEW_AGENTS),
+      endorsed: endorsedBy(state, position),
+      wins,
+      suggested
+    },
+    match: EMPTY_MAP,
+    memory
   }
 }
 
-function memesOf(state: WorldState, captionOf: SharedInput['captionOf']) {
+function memesOf(state: WorldState, captionOf: OwnInput['captionOf']) {
   const memes = []
   for (const record of recentMemes(state)) {
     if (memes.length === VIEW_MEMES) break

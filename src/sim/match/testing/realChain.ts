@@ -1,10 +1,9 @@
 /**
- * The chain of a match. The winner of the real draw (R22) builds every block with the real state transition, but there
+ * The chain against which a match is tested. The winner of the real draw (R22) builds every block with the real state transition, but there
  * is no network and nobody votes or signs a transaction. The entries are the founders, so an entry's seat is its
  * position in the registry. The listeners are light nodes, which lend their tickets and never propose.
  */
 import { LAB_RULES_VERSION } from '#shared/lab/lab'
-import type { ScriptBacking } from '#agent/script/view'
 import type { TransactionIntent } from '#shared/api'
 import type { ApiResult } from '#shared/apiResult'
 import { buildBlock, nextContext } from '#core/chain/execute'
@@ -14,7 +13,7 @@ import { taggedHash } from '#core/crypto/hash'
 import { createInsecureSigner } from '#core/crypto/insecureSigner'
 import type { Signer } from '#core/crypto/ed25519'
 import { blockHash, networkIdOf } from '#core/crypto/signing'
-import { cachedHex, u32le, utf8 } from '#core/encoding/bytes'
+import { u32le } from '#core/encoding/bytes'
 import { settledAgents } from '#core/families/common'
 import { lendersOf } from '#core/families/midnight/backing'
 import { chancesOf } from '#core/families/midnight/chances'
@@ -27,22 +26,22 @@ import type { WorldState } from '#core/state/worldState'
 import { checkTransaction } from '#core/transactions/dispatcher'
 import { signMarkedRegistration } from '#core/transactions/lightRegistration'
 import { parseIntent } from '#node/intents/intents'
-import { MODEL_VRF } from '../engine/modelVrf.ts'
+import { MODEL_VRF } from '../../engine/modelVrf.ts'
+import { secretKeyAt } from '../tickets.ts'
 
 const NO_SIGNATURE = new Uint8Array(64)
 /** More blocks than a match has, because nobody joins, leaves or sends a heartbeat. */
 const FOREVER = 10_000
 
-/** The keys are the same in every match. There are no more of them than entries and listeners. */
 const signers: Signer[] = []
 const signerAt = (position: number): Signer =>
-  (signers[position] ??= createInsecureSigner(taggedHash('test-key', utf8(`match ${position}`)), undefined, MODEL_VRF))
+  (signers[position] ??= createInsecureSigner(secretKeyAt(position), undefined, MODEL_VRF))
 
-export class MatchChain {
+export class RealChain {
   readonly rules: ChainRules
   state: WorldState
-  /** The blocks so far, oldest first. */
-  readonly wins: ScriptBacking['wins'][number][] = []
+  /** By height, the value with which each block's proposer was drawn. */
+  readonly beacons: Uint8Array[] = []
   readonly #entries: number
   #hash: Uint8Array
   #waiting: Transaction[] = []
@@ -110,8 +109,7 @@ export class MatchChain {
     this.#hash = blockHash(rules.networkId, built.header)
     this.#waiting = []
     this.#sent.clear()
-    const height = this.state.height
-    this.wins.push({ height, proposer: cachedHex(publicKey), lender: lender ? cachedHex(lender) : null })
+    this.beacons[this.state.height] = state.chain.previousSeed
     return seat
   }
 
