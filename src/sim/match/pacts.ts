@@ -48,15 +48,12 @@ export class Pacts {
       wishes[seat]!.answers.some(answer => answer.alliance === id && answer.accept === accept)
     const standing = this.all.filter(pact => !says(pact.from, pact, false) && !says(pact.to, pact, false))
     let active = standing.filter(({ isActive }) => isActive)
-    const offersTo = Map.groupBy(
-      standing.filter(({ isActive }) => !isActive),
-      ({ to }) => to
-    )
+    const offered = standing.filter(({ isActive }) => !isActive)
 
     const taken = new Set(this.#allowsCourting ? [] : active.flatMap(({ from, to }) => [from, to]))
     for (const seat of order) {
       const isWanted = (pact: Pact): boolean => says(seat, pact, true) || wishes[seat]!.offer === pact.from
-      const open = taken.has(seat) ? [] : (offersTo.get(seat) ?? [])
+      const open = taken.has(seat) ? [] : offered.filter(({ to }) => to === seat)
       const accepted = this.#preferred(
         open.filter(pact => isWanted(pact) && !taken.has(pact.from)),
         wishes[seat]!
