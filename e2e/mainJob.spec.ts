@@ -140,7 +140,9 @@ describe('a room of three tabs and a server', () => {
       const [proposer, partner, observer] = tabs as [Page, Page, Page]
       const { name } = await status(partner)
       for (const tab of tabs) await showScreen(tab, '#/alliances')
-      await inForeground(proposer, () => button(proposer, `Propose to ${name}`).click())
+      // One generated name can be the start of another.
+      const propose = proposer.getByRole('button', { name: `Propose to ${name}`, exact: true })
+      await inForeground(proposer, () => propose.click())
       await inForeground(partner, () => button(partner, 'Accept').click())
       await inForeground(observer, async () => {
         await openDisclosure(observer, 'Other alliances')

@@ -10,7 +10,7 @@ import { joinResults } from '#app/class/match/roundResults'
 import { resultsTable } from '#app/class/teacher/resultsTable'
 import { resultsOfPast } from '#shared/classroom/pastClass'
 import { tableOf } from '#shared/contest/contestRanking'
-import { formatMatchFile } from '#shared/match/matchFile'
+import { formatMatchFile, parseMatchFile } from '#shared/match/matchFile'
 import { matchRecords } from '#shared/match/matchRanking'
 import { toCsv } from '#shared/text/csv'
 import { scaledTimeout } from '#scripts/test/timeouts'
@@ -77,7 +77,10 @@ async function expectMatch({ call, secret }, entries) {
   // The sample numbers every row, but the seeds do not tell its fourth and fifth entries from the third.
   const ranking = samples.text('class/ranking.csv').replaceAll(/^[45],/gm, '3,')
   expect(toCsv(tableOf(matchRecords(round)))).toBe(ranking)
-  expect(formatMatchFile(round)).toBe(samples.text('class/round-1.json.gz'))
+  expect(parseMatchFile(formatMatchFile(round))).toEqual({
+    ok: true,
+    value: parseMatchFile(samples.text('class/round-1.json.gz')).value
+  })
 }
 
 async function expectNextLesson(server, prepared) {

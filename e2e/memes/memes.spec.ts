@@ -302,7 +302,7 @@ describe('alliances', () => {
         await page.getByRole('link', { name: 'Room', exact: true }).click()
         await page.getByRole('link', { name: 'Allies' }).click()
       }
-      await proposer.getByRole('button', { name: `Propose to ${name}` }).click()
+      await proposer.getByRole('button', { name: `Propose to ${name}`, exact: true }).click()
       await target.getByRole('button', { name: 'Accept' }).click()
       await openDisclosure(watcher, 'Other alliances')
       await watcher.locator('[data-alliance][data-status="active"]').waitFor()
@@ -327,7 +327,7 @@ describe('alliances', () => {
     report('decline', async () => {
       const [proposer, , target] = pages as [Page, Page, Page]
       const { name } = await status(target)
-      await proposer.getByRole('button', { name: `Propose to ${name}` }).click()
+      await proposer.getByRole('button', { name: `Propose to ${name}`, exact: true }).click()
       await target.getByRole('button', { name: 'Decline' }).click()
       await target.locator('[data-alliance][data-status="lapsed"]').waitFor()
     }))
