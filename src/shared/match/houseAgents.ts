@@ -8,7 +8,7 @@ export interface HouseAgent {
   readonly file: string
 }
 
-const SLOW_HOUSE_AGENTS: readonly string[] = ['yes', 'wanderer', 'tracker']
+const SLOW_HOUSE_AGENTS: readonly string[] = ['sitter', 'joiner', 'stepper', 'planner', 'broker']
 
 export function houseAgentsOf(level: MatchLevel = 1): HouseAgent[] {
   return (level === 1 ? HOUSE_AGENTS : SLOW_HOUSE_AGENTS).map(name => ({ name, file: `${name}.js` }))
