@@ -1,9 +1,37 @@
-/** The part of the guest that provides what browsers and Node add to the language. It uses the variables of guest.ts. */
-export const GUEST_GLOBALS = `
-  // The sandbox takes this function, and calls it when a script compiles code or asks for Proxy.
-  const used = {}
-  global.noteUse = what => void (current?.node !== undefined && (used[what] = true))
+/** Code that runs in the sandbox, for protocols and agent scripts alike. */
 
+/** A logged line or a displayed field is cut to this many characters. */
+export const MAX_SHOWN_LENGTH = 2000
+
+/** Declares `show`, which describes a value. It uses the variable `stringify`. */
+export const SHOW = `
+  // Something that is shown whole has a negative depth.
+  function show(value, depth = 0) {
+    if (typeof value === 'string') return stringify(value)
+    if (typeof value === 'function') return 'function'
+    if (typeof value !== 'object' || value === null || value instanceof Error || value instanceof RegExp) return String(value)
+    if (depth > 6) return '…'
+    const inner = item => show(item, depth < 0 ? depth : depth + 1)
+    const join = (items, format) => {
+      let text = ''
+      for (const item of items) {
+        if (text.length > ${MAX_SHOWN_LENGTH} && depth >= 0) break
+        text += (text === '' ? '' : ', ') + format(item)
+      }
+      return text
+    }
+    if (Array.isArray(value)) return '[' + join(value, inner) + ']'
+    if (ArrayBuffer.isView(value) && 'length' in value) return value.constructor.name + ' [' + join(value, inner) + ']'
+    if (value instanceof Set) return 'Set {' + join(value, inner) + '}'
+    if (value instanceof Map) return 'Map {' + join(value, ([key, item]) => inner(key) + ' => ' + inner(item)) + '}'
+    return '{' + join(Object.keys(value), key => key + ': ' + inner(value[key])) + '}'
+  }`
+
+/**
+ * Provides what browsers and Node add to the language. It uses the variables `global`, `log` and `current`, which is
+ * null or holds the `counters` of `console.count`.
+ */
+export const GUEST_GLOBALS = `
   const ignore = () => {}
   global.console = {
     log, debug: log, info: log, warn: log, error: log, trace: log, dirxml: log, group: log, groupCollapsed: log,
@@ -16,7 +44,6 @@ export const GUEST_GLOBALS = `
     countReset: (label = 'default') => void delete current?.counters[label],
     groupEnd: ignore, clear: ignore, time: ignore, timeLog: ignore, timeEnd: ignore, timeStamp: ignore
   }
-  global.Math.random = () => (current === null ? 0 : random(current))
 
   function clone(value, copies) {
     if (typeof value === 'function' || typeof value === 'symbol')

@@ -6,7 +6,7 @@
 import { WORKBENCH_LIMITS } from '#shared/workbench/workbench'
 import { GUEST_CHECKS } from './checks.ts'
 import { GUEST_DECISIONS } from './decisions.ts'
-import { GUEST_GLOBALS } from './globals.ts'
+import { GUEST_GLOBALS, MAX_SHOWN_LENGTH, SHOW } from './globals.ts'
 
 /** The requests that the guest answers. Those after `timeout` do not count as steps of a node. */
 export const Request = {
@@ -67,8 +67,6 @@ export type Action =
 
 /** The number of `console` lines kept from one handler call, so that a loop cannot fill the trace. */
 const MAX_OUTPUT_LINES = 20
-/** A logged line or a displayed field is cut to this many characters. */
-const MAX_SHOWN_LENGTH = 2000
 
 /**
  * An expression for a function that takes the global object and returns another. That one takes the
@@ -80,26 +78,7 @@ export const GUEST = `(global => {
   const { isInteger } = Number
   let evaluate, evaluateChecks, setup, instances, signatures, current = null, now = 0, actions = '', count = 0, lines = 0, refusal = null
 
-  // Something that is shown whole has a negative depth.
-  function show(value, depth = 0) {
-    if (typeof value === 'string') return stringify(value)
-    if (typeof value === 'function') return 'function'
-    if (typeof value !== 'object' || value === null || value instanceof Error) return String(value)
-    if (depth > 6) return '…'
-    const inner = item => show(item, depth < 0 ? depth : depth + 1)
-    const join = (items, format) => {
-      let text = ''
-      for (const item of items) {
-        if (text.length > ${MAX_SHOWN_LENGTH} && depth >= 0) break
-        text += (text === '' ? '' : ', ') + format(item)
-      }
-      return text
-    }
-    if (Array.isArray(value)) return '[' + join(value, inner) + ']'
-    if (value instanceof Set) return 'Set {' + join(value, inner) + '}'
-    if (value instanceof Map) return 'Map {' + join(value, ([key, item]) => inner(key) + ' => ' + inner(item)) + '}'
-    return '{' + join(Object.keys(value), key => key + ': ' + inner(value[key])) + '}'
-  }
+  ${SHOW}
   const cut = (text, length) => (text.length > length ? text.slice(0, length - 1) + '…' : text)
   const brief = value => cut(show(value), 60)
 
@@ -208,6 +187,10 @@ export const GUEST = `(global => {
     act('"log",' + stringify(cut(items.map(item => (typeof item === 'string' ? item : show(item))).join(' '), ${MAX_SHOWN_LENGTH})))
   }
 
+  // The sandbox takes this function, and calls it when a script compiles code or asks for Proxy.
+  const used = {}
+  global.noteUse = what => void (current?.node !== undefined && (used[what] = true))
+  global.Math.random = () => (current === null ? 0 : random(current))
   ${GUEST_GLOBALS}
 
   // What a node keeps outside its state and disk: in top-level variables, or on the node object.

@@ -2,80 +2,99 @@
  * The fixed-size WebAssembly memory of one QuickJS instance. Its size limits the total that a
  * script can allocate. QuickJS's own limit only rejects a single large allocation, because the
  * WebAssembly build cannot measure the blocks that it has allocated.
+ *
+ * The memory holds the static data, the stack (which grows downwards), the heap, and filler that nothing uses.
  */
+import { SCRIPT_MEMORY_BYTES } from '#agent/script/view'
+import { wasm } from './webAssembly.ts'
+import type { WasmMemory } from './webAssembly.ts'
 
 /** Size of a WebAssembly page: fixed by the specification. */
 const PAGE_BYTES = 64 * 1024
-/**
- * Memory of the script interpreter, including its stack and the script's heap: the least that the
- * QuickJS build accepts.
- */
+/** Memory of the interpreter, including its stack and the script's heap: the least that the QuickJS build accepts. */
 const INTERPRETER_BYTES = 16 * 1024 * 1024
+/** The room that the QuickJS build has for its stack. */
+const STACK_ROOM_BYTES = 5 * 1024 * 1024
+/** Stack size of a script, enough for over a thousand simple nested calls. */
+export const STACK_BYTES = 256 * 1024
+/** QuickJS checks its stack only in some functions, so the others can write this far beyond the limit. */
+const STACK_OVERRUN_BYTES = 32 * 1024
+/** The heap also holds the code of `console` and the other globals, which is not charged to the script. */
+const HEAP_BYTES = SCRIPT_MEMORY_BYTES + 64 * 1024
+/** The allocator keeps the size of the last free block within this distance of the heap's end. */
+const HEAP_EDGE_BYTES = 32
 
-interface WasmMemory {
-  readonly buffer: ArrayBuffer
-  grow(pages: number): number
+export interface Allocator {
+  /** Returns 0 if there is no room. */
+  _malloc(bytes: number): number
+  _free(address: number): void
 }
 
-/** Declared here because Node's type library does not include WebAssembly. */
-declare const WebAssembly: { Memory: new (limits: { initial: number; maximum: number }) => WasmMemory }
+/** The contents of everything that is in use. */
+export interface MemoryImage {
+  readonly parts: readonly { readonly address: number; readonly bytes: Uint8Array }[]
+  readonly size: number
+}
 
-export interface BoundedMemory {
+export class BoundedMemory {
   readonly wasmMemory: WasmMemory
-  /** True if an allocation has failed since the last `save` or `restore`. */
-  isExhausted(): boolean
-  /** Records the current contents. Call it while no WebAssembly code is running. */
-  save(): void
-  /** Returns to the saved contents, which discards everything allocated since. */
-  restore(): void
-  /**
-   * Does the same in a fraction of the time, but leaves the pages that were all zero as they are. That is enough if the
-   * program holds no zeros that fill a page, because such pages are then free memory or unused stack.
-   */
-  rewind(): void
-}
+  readonly words: Int32Array
+  /** True if an allocation has failed since the last `restore`. */
+  isExhausted = false
+  /** Where the stack ends and the heap starts. */
+  heapStart = 0
+  #heapEnd = 0
+  readonly #bytes: Uint8Array
 
-export function createBoundedMemory(): BoundedMemory {
-  let exhausted = false
-  // Detects memory exhaustion. The allocator tries to grow the memory exactly when an allocation
-  // does not fit. This signal is more reliable than QuickJS's out-of-memory error, because a script
-  // can catch that error and creating it needs memory.
-  class WatchedMemory extends WebAssembly.Memory {
-    override grow(pages: number): number {
-      exhausted = true
-      return super.grow(pages)
+  constructor() {
+    const pages = INTERPRETER_BYTES / PAGE_BYTES
+    this.wasmMemory = new wasm.Memory({ initial: pages, maximum: pages })
+    // The allocator tries to grow the memory exactly when an allocation does not fit. This signal is more reliable than
+    // QuickJS's out-of-memory error, because a script can catch that error and creating it needs memory.
+    this.wasmMemory.grow = () => {
+      this.isExhausted = true
+      throw new RangeError('The interpreter’s memory has a fixed size.')
     }
+    this.words = new Int32Array(this.wasmMemory.buffer)
+    this.#bytes = new Uint8Array(this.wasmMemory.buffer)
   }
-  const pageCount = INTERPRETER_BYTES / PAGE_BYTES
-  const wasmMemory = new WatchedMemory({ initial: pageCount, maximum: pageCount })
-  const words = new Int32Array(wasmMemory.buffer)
-  const pageWords = PAGE_BYTES / words.BYTES_PER_ELEMENT
-  /**
-   * The saved memory pages, keyed by their offset in `words`. Only the few pages that are not all
-   * zero are saved.
-   */
-  const saved = new Map<number, Int32Array>()
-  function rewind(): void {
-    for (const [offset, page] of saved) words.set(page, offset)
-    exhausted = false
+
+  /** Occupies what scripts may not use, because the smallest memory that QuickJS accepts has a larger heap. */
+  limitHeap(allocator: Allocator, heapStart: number): void {
+    const heap = allocator._malloc(HEAP_BYTES)
+    for (let bytes = HEAP_BYTES; bytes >= 1; bytes >>= 1) while (allocator._malloc(bytes) !== 0);
+    allocator._free(heap)
+    this.heapStart = heapStart
+    this.#heapEnd = heap + HEAP_BYTES
+    this.isExhausted = false
   }
-  return {
-    wasmMemory,
-    isExhausted: () => exhausted,
-    save() {
-      saved.clear()
-      for (let offset = 0; offset < words.length; offset += pageWords) {
-        const end = offset + pageWords
-        let at = offset
-        while (at < end && words[at] === 0) at++
-        if (at < end) saved.set(offset, words.slice(offset, end))
-      }
-      exhausted = false
-    },
-    restore() {
-      words.fill(0)
-      rewind()
-    },
-    rewind
+
+  /** Call it while no WebAssembly code is running. The image is small only if no `rewind` came after the last `restore`. */
+  capture(): MemoryImage {
+    const { words } = this
+    const edge = this.#heapEnd - HEAP_EDGE_BYTES
+    // A free block has a header, so the last word that is not zero comes after every block that is in use.
+    let used = edge / words.BYTES_PER_ELEMENT
+    while (words[used - 1] === 0) used--
+    const spans = [
+      [0, this.heapStart - STACK_ROOM_BYTES],
+      [this.heapStart, used * words.BYTES_PER_ELEMENT + HEAP_EDGE_BYTES],
+      [edge, this.#heapEnd + HEAP_EDGE_BYTES]
+    ] as const
+    const parts = spans.map(([address, end]) => ({ address, bytes: this.#bytes.slice(address, end) }))
+    return { parts, size: parts.reduce((sum, { bytes }) => sum + bytes.length, 0) }
+  }
+
+  /** Returns to an image, and clears everything else. */
+  restore(image: MemoryImage): void {
+    this.#bytes.fill(0)
+    this.isExhausted = false
+    this.rewind(image)
+  }
+
+  /** Does the same in a fraction of the time, but leaves old contents in the heap's free blocks, which nothing reads. */
+  rewind(image: MemoryImage): void {
+    this.#bytes.fill(0, this.heapStart - STACK_BYTES - STACK_OVERRUN_BYTES, this.heapStart)
+    for (const { address, bytes } of image.parts) this.#bytes.set(bytes, address)
   }
 }

@@ -5,7 +5,9 @@
 import type { ScriptView } from '#agent/script/view'
 
 export interface PackedView {
-  /** The JSON of the seed of `Math.random`, the view with its lists emptied, and the place of each list. */
+  /** The seed of `Math.random`. A dry run gives the same result as the real run, and each agent has its own numbers. */
+  readonly seed: string
+  /** The JSON of the view with its lists emptied, and of the place of each list. */
   readonly header: string
   /** The JSON of each list. */
   readonly lists: readonly string[]
@@ -31,7 +33,7 @@ export function packView(view: ScriptView): PackedView {
       })
     )
   const emptied = withoutLists(view, null)
-  return { header: JSON.stringify([seedOf(view), emptied, places]), lists }
+  return { seed: seedOf(view), header: JSON.stringify([emptied, places]), lists }
 }
 
 /** The lab's custom rules run for no agent, so their view has only the head. */

@@ -1,3 +1,5 @@
+import { GUEST_GLOBALS, SHOW } from '#workbench/globals'
+
 /**
  * Maximum length of a script's JSON result, in characters. A result contains the script's saved
  * state, a note and its transfers, and this limit is twice what they need.
@@ -11,86 +13,88 @@ export const MAX_OUTPUT_LINE_LENGTH = 500
 const BYTES_PER_FETCHED_CHARACTER = 8
 
 /**
- * Runs before any script and captures the built-ins that the host needs, so that a script cannot tamper with them.
+ * Runs before any script and captures the built-ins that the host needs, so that a script cannot tamper with them. It is
+ * a function of the host's three functions, and returns the tools that the host calls.
  *
- * - `open` takes the header of a `PackedView` and a function that fetches its lists. It seeds `Math.random`.
- *   A dry run therefore gives the same result as
- *   the real run, and each agent has its own numbers.
- * - `call` returns false for a promise or a generator, whose JSON would be an empty object. It throws if the next call
- *   would not get the memory as the script has left it.
- * - `console` collects its lines in `output`, which the host reads after the call. It shows NaN and undefined, which
- *   JSON would turn into null.
+ * - `Math.random` fetches its seed when it is first called, which tells the host whether loading a script depends on it.
+ * - `call` takes the header of a `PackedView`. It returns false for a promise or a generator, whose JSON would be an empty
+ *   object. It throws if the next call would not get the memory as the script has left it.
+ * - `read` returns a text property of something that the script has thrown, or ''.
  */
-export const PRELUDE = `(() => {
+export const PRELUDE = `((fetchList, fetchSeed, print) => {
   const { parse, stringify } = JSON, { defineProperty, getPrototypeOf, keys, prototype } = Object, { isArray } = Array
-  const { isFinite } = Number, { toStringTag } = Symbol, Refusal = TypeError, Bytes = ArrayBuffer
-  const refuse = (path, what) => {
-    throw new Refusal(path + ' is ' + what + ', which JSON cannot keep. Use plain objects, arrays, strings, finite numbers, booleans and null.')
-  }
-  const checkMemory = (value, path) => {
-    if (value === null || typeof value === 'string' || typeof value === 'boolean' || isFinite(value)) return
-    if (typeof value === 'number' || value === undefined) refuse(path, value)
-    if (typeof value !== 'object') refuse(path, 'a ' + typeof value)
-    if (isArray(value)) {
-      for (let i = 0; i < value.length; i++) if (!isFinite(value[i])) checkMemory(value[i], path + '[' + i + ']')
-      if (keys(value).length > value.length) refuse(path, 'an array with a named property')
-      return
+  const { isFinite } = Number, { toStringTag } = Symbol, Refusal = TypeError, Bytes = ArrayBuffer, global = globalThis
+
+  // Returns the path to the first value that JSON would change and what that value is, or undefined.
+  const flawIn = value => {
+    if (typeof value !== 'object') {
+      if (typeof value === 'string' || typeof value === 'boolean' || isFinite(value)) return
+      return ' is ' + (typeof value === 'number' || value === undefined ? value : 'a ' + typeof value)
     }
-    if (![prototype, null].includes(getPrototypeOf(value))) refuse(path, 'an instance of ' + value.constructor?.name)
-    for (const key of keys(value)) if (value[key] !== undefined) checkMemory(value[key], path + '.' + key)
+    if (value === null) return
+    let flaw
+    if (isArray(value)) {
+      const { length } = value
+      for (let i = 0; i < length; i++) if (!isFinite(value[i]) && (flaw = flawIn(value[i]))) return '[' + i + ']' + flaw
+      return keys(value).length > length ? ' is an array with a named property' : undefined
+    }
+    const parent = getPrototypeOf(value)
+    if (parent !== prototype && parent !== null) return ' is an instance of ' + value.constructor?.name
+    for (const key of keys(value)) if (value[key] !== undefined && (flaw = flawIn(value[key]))) return '.' + key + flaw
   }
-  const markLost = (_, value) => (value === undefined || (typeof value === 'number' && !isFinite(value)) ? '\\0' + value : value)
-  const show = value => {
-    try {
-      if (typeof value === 'object' && !(value instanceof Error))
-        return stringify(value, markLost).replace(/"\\\\u0000(-?\\w+)"/g, '$1')
-    } catch {}
-    return String(value)
+
+  ${SHOW}
+  const describe = value => {
+    try { return typeof value === 'string' ? value : show(value) } catch { return '(a value that cannot be shown)' }
   }
   let lines = 0
   const log = (...items) => {
-    if (++lines > ${MAX_OUTPUT_LINES + 1}) return
-    tools.output += items.map(show).join(' ').slice(0, ${MAX_OUTPUT_LINE_LENGTH}).replace(/\\n/g, ' ') + '\\n'
+    if (++lines <= ${MAX_OUTPUT_LINES + 1}) print('' + items.map(describe).join(' ').slice(0, ${MAX_OUTPUT_LINE_LENGTH}))
   }
-  globalThis.console = { log, debug: log, info: log, warn: log, error: log }
+  const current = { counters: { __proto__: null } }
+  ${GUEST_GLOBALS}
 
-  let state = 0x811c9dc5
+  let state
   Math.random = () => {
+    state ??= fetchSeed()
     state ^= state << 13; state >>>= 0; state ^= state >>> 17; state ^= state << 5; state >>>= 0
     return state / 4294967296
   }
-  let view, header, hadMemory
-  const tools = {
-    output: '',
-    open(text, fetchList) {
-      const [seed, emptied, places] = parse(text)
-      for (let i = 0; i < seed.length; i++) state = (state ^ seed.charCodeAt(i)) * 0x01000193 >>> 0
-      view = emptied
-      header = text
-      hadMemory = view.memory !== null
-      places.forEach(([section, key, length], index) => {
-        let list
-        defineProperty(section === null ? view : view[section], key, {
-          get() {
-            if (list !== undefined) return list
-            new Bytes(${BYTES_PER_FETCHED_CHARACTER} * length)
-            return (list = parse(fetchList(index)))
-          },
-          set(value) { list = value }
-        })
-      })
+
+  const addList = (owner, key, length, index) => {
+    let list
+    defineProperty(owner, key, {
+      __proto__: null,
+      get() {
+        if (list !== undefined) return list
+        new Bytes(${BYTES_PER_FETCHED_CHARACTER} * length)
+        return (list = parse(fetchList(index)))
+      },
+      set(value) { list = value }
+    })
+  }
+  return {
+    describe,
+    read(from, key) {
+      try { const text = from[key]; return typeof text === 'string' ? text.slice(0, 2000) : '' } catch { return '' }
     },
-    call(decide) {
+    call(decide, header) {
+      const { 0: view, 1: places } = parse(header), hadMemory = view.memory !== null
+      for (let i = 0; i < places.length; i++) {
+        const { 0: section, 1: key, 2: length } = places[i]
+        addList(section === null ? view : view[section], key, length, i)
+      }
       const result = decide(view), kind = result?.[toStringTag]
       if (kind === 'Promise' || kind === 'Generator' || kind === 'AsyncGenerator') return false
       const answer = stringify(result)
       if (typeof answer !== 'string') return answer
       if (answer.length > ${MAX_ANSWER_LENGTH}) return ''
-      if (result?.memory !== undefined) checkMemory(result.memory, 'memory')
-      else if (stringify(view.memory) !== stringify(hadMemory ? parse(header)[1].memory : null))
+      if (result?.memory !== undefined) {
+        const flaw = flawIn(result.memory)
+        if (flaw) throw new Refusal('memory' + flaw + ', which JSON cannot keep. Use plain objects, arrays, strings, finite numbers, booleans and null.')
+      } else if (stringify(view.memory) !== stringify(hadMemory ? parse(header)[0].memory : null))
         throw new Refusal('view.memory was changed but not returned. Add memory: view.memory to the decision.')
       return answer
     }
   }
-  return tools
-})()`
+})`
