@@ -43,8 +43,11 @@ const SCHEMA = '^src/core/schema[.]ts$'
 const AGENT_CONFIG_RULES = '^src/core/(limits|result|text/displayName|encoding/bytes|opinions/personalities)[.]ts$'
 /** The data that an agent script receives, and the script's memory limit. */
 const SCRIPT_VIEW = '^src/agent/script/view[.]ts$'
-/** The interpreter that runs user scripts. */
-const SANDBOX_LIBRARIES = npm('quickjs-emscripten-core/', '@jitl/quickjs-wasmfile-release-sync/')
+/** The interpreter that runs user scripts, and the assembler that its meter is written with. */
+const SANDBOX_LIBRARIES = [
+  ...npm('quickjs-emscripten-core/', '@jitl/quickjs-wasmfile-release-sync/'),
+  '^src/core/crypto/wasm/assembler[.]ts$'
+]
 /** The protocol workbench and the data that it exchanges. */
 const WORKBENCH = ['^src/workbench/', '^src/shared/workbench/workbench(Faults|Scenario|Text)?[.]ts$']
 /** The reader of a teacher's assignment, which the page and the command share. */

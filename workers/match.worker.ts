@@ -1,15 +1,11 @@
-/** A worker that plays seeds of a match. Its scripts run in a sandbox worker of its own. */
+/** A worker that plays seeds of a match. The sandbox runs on the same thread. */
 import { expose } from 'comlink'
-import { MATCH_TIME_LIMIT_MS } from '#shared/match/rules'
 import { LISTENING } from '#shared/workers/retryingWorker'
 import { answerPings } from '#shared/workers/workerWatch'
+import { openLocalScripts } from '#platform/sandbox/localScripts'
 import { MatchService } from '#sim/service/matchService'
-import { openScripts } from '#tab/openScripts'
-
-const sandbox = openScripts(MATCH_TIME_LIMIT_MS)
-// It starts at once, so that the first turn need not wait for it.
-const sandboxStart = sandbox.run('function decide() {}', null)
+import { nextTask } from '#tab/nextTask'
 
 answerPings(self)
-expose(new MatchService(sandbox, sandboxStart))
+expose(new MatchService(openLocalScripts(nextTask)))
 self.postMessage(LISTENING)

@@ -6,6 +6,7 @@ import { systemClock } from '#platform/systemClock'
 import { SimService } from '#sim/service/simService'
 import type { SimPlatform } from '#sim/engine/simulation'
 import { createTabComputeThread } from '#tab/computeThread'
+import { nextTask } from '#tab/nextTask'
 import { openScripts } from '#tab/openScripts'
 
 const platform = async (): Promise<SimPlatform> => ({
@@ -15,18 +16,6 @@ const platform = async (): Promise<SimPlatform> => ({
 
 /** Loaded on demand, because the sandbox is half a megabyte and only user-written rules need it. */
 const openSandbox = async () => (await import('#platform/sandbox/quickjs')).openSandbox()
-
-/** A message arrives at once, whereas browsers delay nested timers and those of hidden tabs. */
-function nextTask(): Promise<void> {
-  const { port1, port2 } = new MessageChannel()
-  return new Promise(resolve => {
-    port1.onmessage = () => {
-      port1.close()
-      resolve()
-    }
-    port2.postMessage(null)
-  })
-}
 
 // Report unhandled rejections to the page as worker errors. Otherwise a failure between two calls
 // would stop the simulation silently.

@@ -3,13 +3,14 @@
  * threads. Every dependency is bundled except the database, which contains native code, so users
  * install a few packages instead of hundreds.
  */
-import { readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Plugin } from 'vite'
 import { writeDeclarations } from './declarations.ts'
 import { isStale } from './freshness.ts'
 import { bundleForNode, bundleInBothFormats } from './nodeBundle.ts'
 import { licenceNoticePlugins } from './licenceNotices.ts'
+import { meteredInterpreterForNode } from './meteredInterpreter.ts'
 import { ensurePageBuilt } from './buildPage.ts'
 import { root } from './runCommand.ts'
 
@@ -43,17 +44,6 @@ const realTimerPromisesPlugin: Plugin = {
     id === '\0timers'
       ? `export { nextTurn as setImmediate, sleep as setTimeout } from ${JSON.stringify(REAL_TIME)}`
       : null
-}
-
-/** The script interpreter loads its WebAssembly from a file in the same folder. */
-const INTERPRETER_WASM = 'emscripten-module.wasm'
-
-const emitInterpreterPlugin: Plugin = {
-  name: 'bring-interpreter',
-  generateBundle() {
-    const source = readFileSync(new URL(import.meta.resolve('@jitl/quickjs-wasmfile-release-sync/wasm')))
-    this.emitFile({ type: 'asset', fileName: INTERPRETER_WASM, source })
-  }
 }
 
 const SOURCES = ['src', 'server', 'scripts', 'package.json', 'package-lock.json']
@@ -92,7 +82,7 @@ async function buildPackage() {
     plugins: [
       installedCommandsPlugin,
       threadFilesPlugin,
-      emitInterpreterPlugin,
+      meteredInterpreterForNode(),
       realTimerPromisesPlugin,
       licenceNoticePlugins().write
     ],

@@ -98,7 +98,6 @@ An entry's script also has the [limits of every script](#agents-and-their-script
 | An entry's file | ${limit(CONTEST, 'MAX_AGENT_FILE_BYTES')} | The file is refused. |
 | \`--seeds\` | ${limit(CONTEST, 'MAX_SEEDS')} | The command does not start. |
 | \`--blocks\` | ${limit(CONTEST, 'MAX_CONTEST_BLOCKS')} | The command does not start. |
-| Time for one turn of a script, on a fast device | ${limit('src/shared/match/rules.ts', 'MATCH_TIME_LIMIT_MS')} | The turn is tried once more. If it hangs again, the script loses the rest of the seed. |
 | Turns in a row in which a script runs out of fuel or memory | ${limit('src/sim/match/scriptPlayer.ts', 'MAX_STRIKES')} | The script loses the rest of the seed. |
 | Scripts in one student's hand-in | ${limit('server/cli/agent/studentAgents.ts', 'MAX_STUDENT_SCRIPTS')} | Further scripts are not read, and the report says so. |
 | A saved match | ${limit('src/shared/match/matchFile.ts', 'MAX_MATCH_FILE_BYTES')} | The file is refused. |
@@ -111,9 +110,10 @@ An entry's script also has the [limits of every script](#agents-and-their-script
 |---|---|---|
 | A configuration file | ${limit('src/agent/config/toml.ts', 'MAX_TOML_LENGTH')} characters | The file is refused. |
 | A script | ${limit('src/agent/config/config.ts', 'MAX_SCRIPT_LENGTH')} characters | The script is refused. |
-| Fuel for one call | ${limit('src/platform/sandbox/quickjs.ts', 'FUEL')} units, each about 10,000 loop steps or function calls | The call is aborted. |
-| Heap and stack of one call | ${limit('src/agent/script/view.ts', 'SCRIPT_MEMORY_BYTES')} and ${limit('src/platform/sandbox/quickjs.ts', 'STACK_BYTES')} | The call is aborted. |
-| Time for one call in a room | ${limit('src/platform/sandbox/scriptHost.ts', 'MIN_TIME_LIMIT_MS')}, and up to ${limit('src/platform/sandbox/scriptHost.ts', 'MAX_TIME_LIMIT_MS')} on a slow device | The call is aborted. |
+| Fuel for one call: the script's loop steps and function calls | ${limit('src/platform/sandbox/fuel.ts', 'FUEL_STEPS')} | The call is aborted. |
+| Fuel for one call: all the interpreter's work, including built-ins | ${limit('src/platform/sandbox/fuel.ts', 'FUEL_TICKS')} ticks. An instruction costs about 2, an element that a built-in visits about 5, and 16 copied bytes 1. | The call is aborted. |
+| Heap and stack of one call | ${limit('src/agent/script/view.ts', 'SCRIPT_MEMORY_BYTES')} and ${limit('src/platform/sandbox/boundedMemory.ts', 'STACK_BYTES')} | The call is aborted. |
+| Nesting of what a call returns | ${limit('src/platform/sandbox/scriptFailure.ts', 'MAX_ANSWER_DEPTH')} | The whole decision is rejected. |
 | Aborted calls in a row | ${limit('src/node/runtime/agent/agentRunner.ts', 'MAX_STRIKES')} | The script is stopped, and the agent follows only its configuration. |
 | The \`memory\` that a call returns | ${limit('src/agent/script/decision.ts', 'MAX_MEMORY_LENGTH')} characters of JSON | The whole decision is rejected. |
 | \`console\` output of one call | ${limit('src/platform/sandbox/prelude.ts', 'MAX_OUTPUT_LINES')} lines of ${limit('src/platform/sandbox/prelude.ts', 'MAX_OUTPUT_LINE_LENGTH')} characters | The rest is cut off. |

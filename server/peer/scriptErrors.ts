@@ -1,12 +1,8 @@
 /** Shows the author of an agent script what goes wrong in it, outside a browser. */
-import type { ScriptFailure } from '#agent/script/view'
 import { formatScriptMessage } from '#agent/script/message'
 import type { ScriptListener } from '#agent/script/message'
 import { printError, printLine } from '#platform/server/output'
 import { StartError } from '../startError.ts'
-
-/** Failures that may only mean that the machine is busy. They are reported if they recur. */
-const TRANSIENT_FAILURES: readonly ScriptFailure[] = ['killed', 'unavailable']
 
 /**
  * Runs the script's top level in the sandbox, without calling `decide`.
@@ -16,7 +12,8 @@ export async function checkScriptLoads(source: string, name: string): Promise<vo
   const sandbox = (await import('../threads/scriptThread.ts')).openScripts()
   const { result } = await sandbox.run(source, null)
   sandbox.stop()
-  if (result.ok || TRANSIENT_FAILURES.includes(result.code)) return
+  // A failure of the sandbox itself is reported if it recurs.
+  if (result.ok || result.code === 'unavailable') return
   throw new StartError(`${name}${result.line === null ? '' : `, line ${result.line}`}: ${result.message}`)
 }
 

@@ -1,13 +1,14 @@
-/** Plays seeds of a match in a worker thread. The scripts run on a further thread, which can be ended. */
-import { parentPort } from 'node:worker_threads'
+/** Plays seeds of a match in a worker thread. Its `workerData` is the compiled interpreter. */
+import { setImmediate } from 'node:timers/promises'
+import { parentPort, workerData } from 'node:worker_threads'
 import type { SeedJob, SeedResult } from '#shared/match/match'
-import { MATCH_TIME_LIMIT_MS } from '#shared/match/rules'
+import { openLocalScripts } from '#platform/sandbox/localScripts'
+import type { WasmModule } from '#platform/sandbox/webAssembly'
 import { playSeed } from '#sim/match/match'
-import { openScripts } from './scriptThread.ts'
 
 export type MatchNote = { type: 'turn' } | { type: 'done'; result: SeedResult }
 
-const scripts = openScripts(MATCH_TIME_LIMIT_MS)
+const scripts = openLocalScripts(setImmediate, workerData as WasmModule)
 const post = (note: MatchNote): void => parentPort?.postMessage(note)
 
 // A rejection ends the thread, and reaches its owner as an error.

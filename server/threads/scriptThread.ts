@@ -16,4 +16,4 @@ function spawn(): SandboxWorker {
   }
 }
 
-export const openScripts = (minTimeLimitMs?: number): ScriptHost => new ScriptHost(spawn, systemClock, minTimeLimitMs)
+export const openScripts = (): ScriptHost => new ScriptHost(spawn, systemClock)

@@ -523,6 +523,8 @@ export interface NodeStore {
  */
 export interface ScriptRunner {
   run(source: string, view: ScriptView): Promise<ScriptRun>
+  /** Calls the script once more, and returns a top-level variable that the call has changed, or null. */
+  variableChangedBy?(source: string, view: ScriptView): Promise<string | null>
   /** Stops all running scripts. Pending calls resolve as `unavailable`. */
   stop(): void
 }

@@ -29,5 +29,4 @@ function spawn(): SandboxWorker {
   }
 }
 
-/** @param minTimeLimitMs the time limit of a call on a fast device, if it is not that of a room */
-export const openScripts = (minTimeLimitMs?: number): ScriptHost => new ScriptHost(spawn, systemClock, minTimeLimitMs)
+export const openScripts = (): ScriptHost => new ScriptHost(spawn, systemClock)

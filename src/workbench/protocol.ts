@@ -17,6 +17,8 @@ export interface Interpreter {
   syntaxErrorIn?(text: string): LoadError | null
   /** The work of all calls so far, in steps of a usual protocol. It does not depend on the machine. */
   readonly work?: number
+  /** Whether a call was stopped in the middle of a built-in. Every call then fails until the next `load`. */
+  readonly isBroken?: boolean
 }
 
 export interface HandlerResult {
@@ -83,7 +85,7 @@ export class Protocol {
 
   /** Discards the previous run's instances. */
   begin(setup: RunSetup): LoadError | null {
-    this.#call ??= this.#load()
+    if (this.#call === null || this.#interpreter.isBroken) this.#call = this.#load()
     return this.#ask(packRequest(Request.begin), setup, true).error
   }
 

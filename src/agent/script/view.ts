@@ -221,16 +221,16 @@ export interface ScriptRun {
   readonly result:
     | { readonly ok: true; readonly json: string }
     | { readonly ok: false; readonly code: ScriptFailure; readonly message: string; readonly line: number | null }
-  /** The lines that the script wrote to `console`. They are lost if it is killed or out of memory. */
+  /** The lines that the script wrote to `console`. */
   readonly output?: readonly string[]
-  /** The fraction of the sandbox's execution budget (fuel) that the call used, in permille. */
+  /** The fraction of the sandbox's execution budget (fuel) that the call used, in permille and rounded up. */
   readonly fuelMilli: number
   readonly memoryBytes: number
   /** The call's duration on the host's clock. */
   readonly wallMs: number
 }
 
-/** `killed` means that the script exceeded the host's timeout and its worker was terminated. */
+/** `unavailable` means that the sandbox itself has failed, which says nothing about the script. */
 export type ScriptFailure =
   | 'syntax'
   | 'no-decide'
@@ -238,5 +238,4 @@ export type ScriptFailure =
   | 'out-of-fuel'
   | 'out-of-memory'
   | 'bad-result'
-  | 'killed'
   | 'unavailable'

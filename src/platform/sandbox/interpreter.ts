@@ -31,7 +31,7 @@ export const INTRINSICS = {
   BigInt: true
 }
 
-/** An expression for the function that `stackAfterTrap` needs. Evaluate it before any script. */
+/** An expression for the function that `stackAfter` needs. Evaluate it before any script. */
 export const STACK_READER = '(Trace => () => new Trace().stack)(Error)'
 
 /** Why the interpreter was stopped in the middle of its work. `crash` is a fault in QuickJS that a script has set off. */
@@ -80,12 +80,13 @@ export class MeteredQuickJs {
    * @param reader the value of `STACK_READER`
    * @returns '' if the trap has left the heap unusable
    */
-  stackAfterTrap(context: QuickJSContext, reader: QuickJSHandle): string {
+  stackAfter(trap: Trap, context: QuickJSContext, reader: QuickJSHandle): string {
+    if (trap === 'memory' || trap === 'crash') return ''
     this.#counters.ticks.value = STACK_TRACE_TICKS
     this.#counters.depth.value = MAX_DEPTH
-    // The stack may be full, and the reader needs a little of it.
-    context.runtime.setMaxStackSize(0)
     try {
+      // The stack may be full, and the reader needs a little of it.
+      context.runtime.setMaxStackSize(0)
       const stack = context.callFunction(reader, context.undefined)
       return stack.error ? '' : context.getString(stack.value)
     } catch {

@@ -8,16 +8,10 @@ import { EXAMPLES } from '#agent/config/presets'
 import { validateDecision } from '#agent/script/decision'
 import { personalityOf } from '#core/opinions/personalities'
 import { systemClock } from '../systemClock.ts'
-import { FUEL, openSandbox } from './quickjs.ts'
+import { openSandbox } from './quickjs.ts'
 import { ScriptHost } from './scriptHost.ts'
 import type { SandboxWorker } from './scriptHost.ts'
 import { HOSTILE_SCRIPTS } from './testing/hostile.ts'
-
-/**
- * The time limit of a script in these tests. It is longer than the limit in a tab, so that a
- * harmless script is not killed on a busy machine.
- */
-const TIME_LIMIT_MS = 2000
 
 const ME = { key: 'aa'.repeat(32), name: 'Moth', balance: 5000, active: true, blocksMade: 1, missed: 0 }
 const VIEW: ScriptView = {
@@ -144,7 +138,6 @@ describe('a script call', () => {
     expect(busy.fuelMilli).toBeGreaterThan(10 * Math.max(1, idle.fuelMilli))
     expect(idle.memoryBytes).toBeGreaterThan(10_000)
     expect(idle.memoryBytes).toBeLessThan(SCRIPT_MEMORY_BYTES / 4)
-    expect(FUEL).toBeGreaterThan(0)
   })
 
   it.each([
@@ -170,7 +163,7 @@ describe('a script call', () => {
     ['function decide() {\n  return await choose()\n}', 'cannot wait'],
     ['function decide() { setTimeout(decide, 1) }', 'cannot wait'],
     ['// Mine\r\nimport { choose } from "./choose.js"', 'imports nothing'],
-    ['function decide() {}\nmodule.exports = { decide }', 'imports nothing'],
+    ['const { choose } = require("./choose.js")', 'Bundle your files into one ES module'],
     ['const decide = () => fetch("/api/status")', 'no access to the page, the network or files'],
     ['const decide = () => Date.now()', 'no clock']
   ])('names the real cause of the failure of %j', async (source, cause) => {
@@ -304,7 +297,7 @@ describe('the example scripts', () => {
 })
 
 describe('hostile scripts in a worker thread', () => {
-  const host = new ScriptHost(spawnThread, systemClock, TIME_LIMIT_MS)
+  const host = new ScriptHost(spawnThread, systemClock)
   afterAll(() => host.stop())
 
   it.each(HOSTILE_SCRIPTS)(
@@ -339,7 +332,7 @@ describe('console', () => {
   it('returns what the script logged, even if it then throws or runs out of fuel', async () => {
     const log = 'console.log("at", view.height, view.turn, [1], undefined, 2n); console.error(new Error("a\\nb"))'
     for (const end of ['return {}', 'throw 1', 'for (;;);'])
-      expect(await outputOf(`${log}; ${end}`)).toEqual(['at 7 {"rank":0} [1] undefined 2', 'Error: a b'])
+      expect(await outputOf(`${log}; ${end}`)).toEqual(['at 7 {rank: 0} [1] undefined 2', 'Error: a b'])
   })
 
   it.each(['', 'String.prototype.slice = String.prototype.replace = () => ("y".repeat(900) + "\\n").repeat(99);'])(
@@ -405,7 +398,7 @@ describe('the sandbox between calls', () => {
 
 it('logs NaN and undefined as they are, also inside an object', async () => {
   const source = 'function decide() { console.log({ a: [1, undefined, NaN, -1 / 0], b: "NaN" }); return {} }'
-  expect((await openSandbox()).run(source, VIEW).output).toEqual(['{"a":[1,undefined,NaN,-Infinity],"b":"NaN"}'])
+  expect((await openSandbox()).run(source, VIEW).output).toEqual(['{a: [1, undefined, NaN, -Infinity], b: "NaN"}'])
 })
 
 it('points at the fence of a script that was copied as Markdown', async () => {

@@ -33,6 +33,8 @@ const COMMON_JS = {
 export type SandboxRun = Omit<ScriptRun, 'wallMs'>
 type Result = ScriptRun['result']
 
+const LOADED: Result = { ok: true, json: 'null' }
+
 export interface Sandbox {
   /**
    * @param view null to load the script without calling `decide`
@@ -84,7 +86,6 @@ class ScriptSandbox {
     try {
       const script = this.#load(source)
       const result = !script.ok ? script : view === null ? LOADED : this.#call(script, source, view)
-      if (quickJs.memory.isExhausted) throw new Error('An allocation has failed.')
       const fuelMilli = permilleOf(guest.fuel)
       quickJs.refuel()
       return this.#runOf(result, fuelMilli, this.#measuresMemory ? guest.heapBytes() : 0)
@@ -92,7 +93,7 @@ class ScriptSandbox {
       this.#isDamaged = true
       const trap = quickJs.trapOf(error)
       const fuelMilli = permilleOf(guest.fuel)
-      const stack = trap === 'fuel' || trap === 'depth' ? quickJs.stackAfterTrap(context, tools.readStack) : ''
+      const stack = quickJs.stackAfter(trap, context, tools.readStack)
       return this.#runOf(failureOfTrap(trap, stack), fuelMilli, 0)
     }
   }
@@ -128,7 +129,7 @@ class ScriptSandbox {
   #load(source: string): Loaded | Failure {
     const guest = this.#guest
     const kept = this.#kept.get(source)
-    guest.resume(kept?.state ?? guest.fresh, kept === undefined || this.#isDamaged || guest.quickJs.memory.isExhausted)
+    guest.resume(kept?.state ?? guest.fresh, kept === undefined || this.#isDamaged)
     this.#isDamaged = false
     if (kept !== undefined) return kept
     const { body, decide } = plainScriptOf(source)
@@ -141,7 +142,7 @@ class ScriptSandbox {
       hasDrawn ||= guest.hasDrawn
     }
     // Random numbers differ from call to call, so a top level that draws them must run each time.
-    if (script.ok && !hasDrawn && !guest.quickJs.memory.isExhausted) this.#keep(source, script)
+    if (script.ok && !hasDrawn) this.#keep(source, script)
     return script
   }
 
@@ -149,7 +150,12 @@ class ScriptSandbox {
     const state = this.#guest.capture()
     this.#kept.set(source, { ...script, state })
     this.#keptBytes += state.image.size
-    for (const [oldest, { state: { image } }] of this.#kept) {
+    for (const [
+      oldest,
+      {
+        state: { image }
+      }
+    ] of this.#kept) {
       if (this.#keptBytes <= MAX_KEPT_BYTES) break
       this.#kept.delete(oldest)
       this.#keptBytes -= image.size
@@ -183,5 +189,3 @@ class ScriptSandbox {
     return this.#guest.isOutOfSteps ? outOfSteps(thrown.stack, body) : failureOfThrown(thrown, body, isLoading)
   }
 }
-
-const LOADED: Result = { ok: true, json: 'null' }

@@ -36,9 +36,13 @@ export const NOTHING_RETURNED = failure(
 
 /** @param json '' if the result was too long */
 export function resultOf(json: string): ScriptRun['result'] {
-  if (json === '') return failure('bad-result', `The result of “decide” is longer than ${MAX_ANSWER_LENGTH} characters.`)
+  if (json === '')
+    return failure('bad-result', `The result of “decide” is longer than ${MAX_ANSWER_LENGTH} characters.`)
   if (json.length > 2 * MAX_ANSWER_DEPTH && depthOf(json) > MAX_ANSWER_DEPTH)
-    return failure('bad-result', `The result of “decide” is nested more than ${MAX_ANSWER_DEPTH} deep. Use a flat list.`)
+    return failure(
+      'bad-result',
+      `The result of “decide” is nested more than ${MAX_ANSWER_DEPTH} deep. Use a flat list.`
+    )
   return { ok: true, json }
 }
 

@@ -7,7 +7,10 @@ const NO_HOST = 'A script has no access to the page, the network or files.'
 const NO_CLOCK = 'A script has no clock, so that it gives the same result when it is replayed.'
 
 const HINT_BY_GLOBAL = new Map([
-  ['require', 'A script is one file that imports nothing. Bundle your files into one ES module, without Node’s modules.'],
+  [
+    'require',
+    'A script is one file that imports nothing. Bundle your files into one ES module, without Node’s modules.'
+  ],
   ...['setTimeout', 'setInterval', 'queueMicrotask'].map(name => [name, NO_WAITING] as const),
   ...['window', 'document', 'localStorage', 'fetch', 'process'].map(name => [name, NO_HOST] as const),
   ...['Date', 'performance'].map(name => [name, NO_CLOCK] as const)

@@ -23,21 +23,18 @@ function hostWith(clock = systemClock) {
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
-describe('the time limit of a script', () => {
-  it.each([
-    ['a laptop', 20, 350],
-    ['a slow phone', 200, 2000],
-    ['a device that stalled during the warm-up', 9000, 3000]
-  ])('depends on how long the interpreter took to warm up (device: %s)', async (_device, warmUpMs, limitMs) => {
+describe('a slow call', () => {
+  it('gets its result after a minute, and is not blamed if its worker never answers', async () => {
     const { host, workers } = hostWith()
-    const run = host.run('', null)
-    await vi.advanceTimersByTimeAsync(warmUpMs)
-    workers[0].note({ type: 'ready', warmUpMs })
-    await vi.advanceTimersByTimeAsync(limitMs - 1)
-    expect(workers[0].terminate).not.toHaveBeenCalled()
-    await vi.advanceTimersByTimeAsync(1)
+    const slow = host.run('', null)
+    workers[0].note({ type: 'ready' })
+    await vi.advanceTimersByTimeAsync(60_000)
+    workers[0].note({ type: 'done', id: 1, run: DECISION })
+    expect((await slow).result.ok).toBe(true)
+    const lost = host.run('', null)
+    await vi.runAllTimersAsync()
+    expect((await lost).result).toMatchObject({ code: 'unavailable' })
     expect(workers[0].terminate).toHaveBeenCalled()
-    expect((await run).result).toMatchObject({ code: 'killed', message: expect.stringContaining(`${limitMs} ms`) })
   })
 
   it('does not reject a script’s result that arrives just after the device wakes from sleep', async () => {
@@ -46,7 +43,7 @@ describe('the time limit of a script', () => {
     const after = (_ms, fire) => (timers.add(fire), () => timers.delete(fire))
     const { host, workers } = hostWith({ now: () => now, after })
     const run = host.run('', null)
-    workers[0].note({ type: 'ready', warmUpMs: 20 })
+    workers[0].note({ type: 'ready' })
     await vi.advanceTimersByTimeAsync(0)
     now += 60_000
     expect(timers.size).toBe(1)
@@ -67,7 +64,7 @@ describe('sandbox failures', () => {
     })
     const second = host.run('', null)
     workers[0].error('a late error of the first worker')
-    workers[1].note({ type: 'ready', warmUpMs: 20 })
+    workers[1].note({ type: 'ready' })
     await vi.advanceTimersByTimeAsync(0)
     workers[1].note({ type: 'done', id: 2, run: DECISION })
     expect((await second).result.ok).toBe(true)
@@ -92,15 +89,15 @@ describe('sandbox failures', () => {
     })
   })
 
-  it('replaces a worker whose interpreter crashed', async () => {
+  it('replaces a worker that has failed', async () => {
     const { host, workers } = hostWith()
     const run = host.run('', null)
-    workers[0].note({ type: 'ready', warmUpMs: 20 })
+    workers[0].note({ type: 'ready' })
     await vi.advanceTimersByTimeAsync(0)
-    workers[0].note({ type: 'failed', message: 'Maximum call stack size exceeded' })
+    workers[0].note({ type: 'failed', message: 'Out of memory' })
     expect((await run).result).toMatchObject({
-      code: 'killed',
-      message: expect.stringContaining('crashed the interpreter')
+      code: 'unavailable',
+      message: expect.stringContaining('says nothing about the script')
     })
     expect(workers[0].terminate).toHaveBeenCalled()
   })

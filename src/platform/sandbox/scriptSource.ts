@@ -23,7 +23,8 @@ export function plainScriptOf(source: string): PlainScript {
 function convert(source: string): PlainScript {
   const program = parseShallowModule(source)
   const plain = program && withoutExports(source, program, ['decide'])
-  if (plain && !('code' in plain)) return { body: applyEdits(source, plain.edits), decide: plain.exports.get('decide')! }
+  if (plain && !('code' in plain))
+    return { body: applyEdits(source, plain.edits), decide: plain.exports.get('decide')! }
   // The interpreter would stop at the first `export`, which is not what is wrong.
   const body = source.replace(/^([ \t]*)export(?=\s+(?:function|const|let|var|class)\b)/gm, '$1')
   const list = /\bexport\s*\{\s*(?:([\w$]+)\s+as\s+)?decide\s*\}/.exec(body)

@@ -1,11 +1,7 @@
-/**
- * The worker's side of the sandbox: opens and warms up the interpreter, then runs jobs in order.
- */
-import { systemClock } from '../systemClock.ts'
+/** The worker's side of the sandbox: opens the interpreter, then runs jobs in order. */
 import type { PackedView } from './packedView.ts'
 import { openSandbox } from './quickjs.ts'
 import type { SandboxRun } from './quickjs.ts'
-import { warmUp } from './warmUp.ts'
 
 export interface SandboxJob {
   id: number
@@ -19,7 +15,7 @@ export interface SandboxJob {
  * the worker is unusable and must be terminated.
  */
 export type SandboxMessage =
-  | { type: 'ready'; warmUpMs: number }
+  | { type: 'ready' }
   | { type: 'done'; id: number; run: SandboxRun }
   | { type: 'failed'; message: string }
 
@@ -29,9 +25,7 @@ export async function serveSandbox(post: (note: SandboxMessage) => void): Promis
     post({ type: 'failed', message: error instanceof Error ? error.message : String(error) })
   try {
     const sandbox = await openSandbox()
-    const startedAt = systemClock.now()
-    warmUp(sandbox)
-    post({ type: 'ready', warmUpMs: systemClock.now() - startedAt })
+    post({ type: 'ready' })
     return ({ id, source, view }) => {
       try {
         post({ type: 'done', id, run: sandbox.run(source, view) })

@@ -17,9 +17,3 @@ export const CROWD_SPEED = 5
 export const CROWD_MARGIN = 3
 /** The standard deviation of a listener's fixed place in its crowd, in squares. */
 export const CROWD_SPREAD = 1.5
-
-/**
- * The time that one call of a script may take on a fast device. Fuel stops an ordinary loop far sooner, so this only
- * ends a script that hangs inside a built-in, and a busy machine changes no result.
- */
-export const MATCH_TIME_LIMIT_MS = 1000

@@ -1,17 +1,17 @@
 /** Asks an entry's script for its moves in one seed, and keeps its memory, its log and its errors. */
 import { validateDecision } from '#agent/script/decision'
 import type { DecisionBounds, SocialDecision } from '#agent/script/decision'
-import type { ScriptFailure, ScriptRun, ScriptView } from '#agent/script/view'
+import type { ScriptFailure, ScriptView } from '#agent/script/view'
 import type { LogLine } from '#shared/match/match'
 import type { ScriptRunner } from '#node/ports'
 
-/** The time limit is the only one that depends on the machine, and a busy moment must not change a result. */
-const MAX_TIMED_ATTEMPTS = 2
+/** The turn in which a script is checked for state that it loses. It is the first with listeners. */
+const STATE_CHECK_TURN = 2
 /** As in a room, a script that exceeds its fuel or memory this many times in a row is not asked again. */
 const MAX_STRIKES = 3
 const STRIKES: readonly ScriptFailure[] = ['out-of-fuel', 'out-of-memory']
-/** After these, asking again would only repeat the error or stall the match. */
-const FATAL: readonly ScriptFailure[] = ['syntax', 'no-decide', 'killed']
+/** After these, asking again would only repeat the error. */
+const FATAL: readonly ScriptFailure[] = ['syntax', 'no-decide']
 
 export class ScriptPlayer {
   readonly source: string
@@ -36,11 +36,11 @@ export class ScriptPlayer {
 
   /**
    * A script that fails does nothing in this turn, and keeps its memory.
-   * @throws Error if the sandbox cannot be loaded, which is no fault of the script
+   * @throws Error if the sandbox itself fails, which is no fault of the script
    */
   async decide(view: ScriptView): Promise<{ social: SocialDecision | null; answer: string | null }> {
     const { turn } = view.match
-    const { result, output = [], fuelMilli } = await this.#call(view)
+    const { result, output = [], fuelMilli } = await this.sandbox.run(this.source, view)
     this.fuelMilli = fuelMilli
     for (const text of output) this.log.push({ turn, kind: 'log', text, line: null })
     if (!result.ok) {
@@ -59,6 +59,7 @@ export class ScriptPlayer {
     const { memory, note, social } = decision.value
     this.memory = memory === null ? null : JSON.parse(memory)
     if (note !== '') this.log.push({ turn, kind: 'note', text: note, line: null })
+    if (turn === STATE_CHECK_TURN && memory === null) await this.#warnOfLostState(view)
     return { social, answer: result.json }
   }
 
@@ -67,9 +68,10 @@ export class ScriptPlayer {
     this.log.push({ turn, kind: 'error', text, line })
   }
 
-  async #call(view: ScriptView, attempt = 1): Promise<ScriptRun> {
-    const run = await this.sandbox.run(this.source, view)
-    const isKilled = !run.result.ok && run.result.code === 'killed'
-    return isKilled && attempt < MAX_TIMED_ATTEMPTS ? this.#call(view, attempt + 1) : run
+  async #warnOfLostState(view: ScriptView): Promise<void> {
+    const name = await this.sandbox.variableChangedBy?.(this.source, view)
+    if (!name) return
+    const text = `“${name}” was changed, but top-level variables start afresh in every turn. To keep a value, return it in “memory”.`
+    this.log.push({ turn: view.match.turn, kind: 'note', text, line: null })
   }
 }

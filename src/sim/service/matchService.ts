@@ -7,22 +7,17 @@ import { Match, playSeed } from '../match/match.ts'
 
 export class MatchService implements MatchApi {
   readonly #sandbox: ScriptRunner
-  readonly #sandboxStart: Promise<unknown>
   #byHand: Match | null = null
 
-  /** @param sandboxStart settles when the sandbox is free for the first call */
-  constructor(sandbox: ScriptRunner, sandboxStart: Promise<unknown>) {
+  constructor(sandbox: ScriptRunner) {
     this.#sandbox = sandbox
-    this.#sandboxStart = sandboxStart
   }
 
   async playSeed(job: SeedJob, onTurn: () => void): Promise<SeedResult> {
-    await this.#sandboxStart
     return playSeed(job, this.#sandbox, () => onTurn())
   }
 
   async beginByHand(job: SeedJob): Promise<void> {
-    await this.#sandboxStart
     this.#byHand = new Match(job, this.#sandbox)
   }
 

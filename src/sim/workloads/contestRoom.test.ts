@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { readFileSync } from 'node:fs'
-import { setImmediate } from 'node:timers/promises'
+import { setImmediate, setTimeout } from 'node:timers/promises'
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { AgentProgram } from '#agent/config/config'
 import { HOUSE_AGENTS } from '#agent/config/presets'
@@ -24,12 +24,9 @@ const play = (program: AgentProgram, seed = 1, blocks = 12, scripts = sandbox) =
   playContestRoom(program, seed, blocks, { fastVerify: null, scripts, nextTask: () => setImmediate() })
 
 describe('a room of a contest', () => {
-  it('gives the same result even if the machine is so busy that every call times out once', async () => {
-    let calls = 0
-    const result = { ok: false, code: 'killed', message: 'Too slow.', line: null } as const
+  it('gives the same result however long the script’s calls take', async () => {
     const busy: ScriptRunner = {
-      run: async (source, view) =>
-        calls++ % 2 === 0 ? { result, fuelMilli: 0, memoryBytes: 0, wallMs: 0 } : sandbox.run(source, view),
+      run: (source, view) => setTimeout(2).then(() => sandbox.run(source, view)),
       stop: () => undefined
     }
     const calm = await play(attentive)

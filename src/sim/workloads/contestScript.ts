@@ -4,13 +4,8 @@ import type { ScriptFailure, ScriptRun, ScriptView } from '#agent/script/view'
 import type { EntryProblem } from '#shared/contest/contest'
 import type { ScriptRunner } from '#node/ports'
 
-/**
- * The number of times that a call may exceed the sandbox's time limit. It is the only limit that
- * depends on the machine, and a busy machine must not change a result.
- */
-const MAX_TIMED_ATTEMPTS = 3
 /** After these failures, the script cannot make any decision, or none that is reproducible. */
-const FATAL_FAILURES: readonly ScriptFailure[] = ['syntax', 'no-decide', 'killed', 'unavailable']
+const FATAL_FAILURES: readonly ScriptFailure[] = ['syntax', 'no-decide', 'unavailable']
 
 export class ContestScript implements ScriptRunner {
   readonly sandbox: ScriptRunner
@@ -39,11 +34,10 @@ export class ContestScript implements ScriptRunner {
     return call
   }
 
-  async #call(source: string, view: ScriptView, attempt = 1): Promise<ScriptRun> {
+  async #call(source: string, view: ScriptView): Promise<ScriptRun> {
     const run = await this.sandbox.run(source, view)
     if (run.result.ok) return run
     const { code, line, message } = run.result
-    if (code === 'killed' && attempt < MAX_TIMED_ATTEMPTS) return this.#call(source, view, attempt + 1)
     this.#lastError = { part: 'script', line, message }
     if (FATAL_FAILURES.includes(code)) this.failure = this.#lastError
     return run

@@ -26,8 +26,8 @@ const successfulRun = (answer: unknown): ScriptRun => ({
   memoryBytes: 1000,
   wallMs: 5
 })
-const killed: ScriptRun = {
-  result: { ok: false, code: 'killed', message: 'too slow', line: null },
+const aborted: ScriptRun = {
+  result: { ok: false, code: 'out-of-fuel', message: 'too slow', line: null },
   fuelMilli: 1000,
   memoryBytes: 0,
   wallMs: 350
@@ -234,7 +234,7 @@ describe('a running script', () => {
   })
 
   it('is disabled after three consecutive aborted calls while the node keeps finalising blocks', async () => {
-    answer = () => killed
+    answer = () => aborted
     await runner.run({ toml: '', script: 'x' })
     await advance(16_000)
     expect(views).toHaveLength(3)
@@ -284,7 +284,7 @@ describe('a running script', () => {
     await runner.run({ toml, script: 'x' })
     await advance(6000)
     socialIntents = []
-    answer = () => killed
+    answer = () => aborted
     await advance(40_000)
     expect(runner.view().script).toMatchObject({ state: 'stopped' })
     expect(socialIntents.some(({ intent }) => intent.kind === 'meme')).toBe(true)
@@ -351,7 +351,7 @@ describe('a dry run', () => {
     expect(await runner.dryRun({ toml: '', script: 'x' })).toMatchObject({ ok: false, code: 'no-blocks' })
     expect(await runner.dryRun({ toml: '', script: null })).toMatchObject({ ok: false, code: 'no-script' })
     await advance(6000)
-    answer = () => ({ ...killed, result: { ok: false, code: 'threw', message: 'TypeError: x', line: 3 } })
+    answer = () => ({ ...aborted, result: { ok: false, code: 'threw', message: 'TypeError: x', line: 3 } })
     const result = await runner.dryRun({ toml: '', script: 'x' })
     expect(result.ok && result.value[0]).toMatchObject({ decision: null, problem: 'TypeError: x', line: 3 })
   })

@@ -46,7 +46,7 @@ const MAX_STRIKES = 3
 /** The default and maximum number of past heights in a dry run. */
 export const DRY_RUN_HEIGHTS = 20
 /** The failures that count towards `MAX_STRIKES`. Other failures are only reported. */
-const STRIKE_FAILURES: readonly ScriptFailure[] = ['killed', 'out-of-fuel', 'out-of-memory']
+const STRIKE_FAILURES: readonly ScriptFailure[] = ['out-of-fuel', 'out-of-memory']
 
 /** The operations that an `AgentRunner` can perform on its node. */
 export interface AgentHost {

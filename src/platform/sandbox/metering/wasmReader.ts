@@ -154,7 +154,8 @@ export function functionsOf(sections: ReadonlyMap<number, Uint8Array>): WasmFunc
   })
   // Imported functions come first in the numbering.
   const imported = listIn(Section.import, isFunctionImport).filter(Boolean).length
-  const numbered = (index: number): WasmFunction | undefined => (index < imported ? undefined : functions[index - imported])
+  const numbered = (index: number): WasmFunction | undefined =>
+    index < imported ? undefined : functions[index - imported]
   for (const index of listIn(Section.element, readTableSegment).flat()) {
     const target = numbered(index)
     if (target) target.isInTable = true
@@ -171,7 +172,7 @@ function readInstructions(
   /** The blocks around the current instruction. Those that are not loops are null. */
   const open: (Mark | null)[] = []
   const loops: Mark[] = []
-  for (reader.at = start; reader.at < body.length; ) {
+  for (reader.at = start; reader.at < body.length;) {
     const at = reader.at
     const op = reader.instruction()
     if (op === Op.call || op === Op.callIndirect) {

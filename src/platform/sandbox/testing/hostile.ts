@@ -12,15 +12,15 @@ export interface HostileScript {
 }
 
 /** The outcomes for a script that is stopped by whichever limit it reaches first. */
-const ANY_LIMIT: HostileScript['outcomes'] = ['out-of-fuel', 'out-of-memory', 'killed', 'threw']
+const ANY_LIMIT: HostileScript['outcomes'] = ['out-of-fuel', 'out-of-memory', 'threw']
 
 export const HOSTILE_SCRIPTS: readonly HostileScript[] = [
-  { name: 'spin', source: 'function decide() { for (;;); }', outcomes: ['out-of-fuel', 'killed'] },
-  { name: 'spin while loading', source: 'for (;;);', outcomes: ['out-of-fuel', 'killed'] },
+  { name: 'spin', source: 'function decide() { for (;;); }', outcomes: ['out-of-fuel'] },
+  { name: 'spin while loading', source: 'for (;;);', outcomes: ['out-of-fuel'] },
   {
     name: 'spin and catch',
     source: 'function decide() { for (;;) try { for (;;); } catch {} finally { decide() } }',
-    outcomes: ['out-of-fuel', 'killed']
+    outcomes: ['out-of-fuel']
   },
   {
     name: 'heap',
@@ -41,9 +41,9 @@ export const HOSTILE_SCRIPTS: readonly HostileScript[] = [
   {
     name: 'regex backtracking',
     source: 'function decide() { return /^(a+)+$/.test("a".repeat(64) + "b") }',
-    outcomes: ['out-of-fuel', 'killed']
+    outcomes: ['out-of-fuel']
   },
-  { name: 'recursion', source: 'function decide() { return decide() }', outcomes: ['threw', 'out-of-fuel', 'killed'] },
+  { name: 'recursion', source: 'function decide() { return decide() }', outcomes: ['threw', 'out-of-fuel'] },
   {
     name: 'big integers',
     source: 'function decide() { let n = 3n; for (let i = 0; i < 40; i++) n *= n; return { produce: n > 0n } }',
@@ -59,12 +59,12 @@ function decide() { return { produce: false } }`,
   {
     name: 'getter bomb',
     source: 'function decide() { return { get produce() { for (;;); } } }',
-    outcomes: ['out-of-fuel', 'killed']
+    outcomes: ['out-of-fuel']
   },
   {
     name: 'thrown getter bomb',
     source: 'function decide() { throw { get message() { for (;;); } } }',
-    outcomes: ['out-of-fuel', 'killed', 'threw']
+    outcomes: ['out-of-fuel', 'threw']
   },
   {
     name: 'microtask loop',
@@ -79,7 +79,7 @@ function decide() { return { produce: false } }`,
   {
     name: 'toPrimitive',
     source: 'function decide() { return { produce: true, note: `${{ [Symbol.toPrimitive]() { for (;;); } }}` } }',
-    outcomes: ['out-of-fuel', 'killed']
+    outcomes: ['out-of-fuel']
   },
   { name: 'circle', source: 'function decide() { const o = {}; o.self = o; return o }', outcomes: ['threw'] },
   {
@@ -95,12 +95,12 @@ function decide() { return { produce: false } }`,
   {
     name: 'proxy',
     source: 'function decide() { return new Proxy({}, { ownKeys() { for (;;); } }) }',
-    outcomes: ['out-of-fuel', 'killed']
+    outcomes: ['out-of-fuel']
   },
   {
     name: 'sort',
     source: 'function decide() { [...Array(100000).keys()].sort(() => { for (;;); }); return { produce: true } }',
-    outcomes: ['out-of-fuel', 'killed']
+    outcomes: ['out-of-fuel']
   },
   {
     name: 'constructor escape',

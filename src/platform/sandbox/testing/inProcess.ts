@@ -1,8 +1,6 @@
-/** Runs trusted scripts without a worker, and so without the time limit. */
+/** Runs scripts on the thread of a test or a benchmark. */
+import { setImmediate } from 'node:timers/promises'
 import type { ScriptRunner } from '#node/ports'
-import { openSandbox } from '../quickjs.ts'
+import { openLocalScripts } from '../localScripts.ts'
 
-export async function openScriptsInProcess(): Promise<ScriptRunner> {
-  const sandbox = await openSandbox()
-  return { run: (source, view) => Promise.resolve({ ...sandbox.run(source, view), wallMs: 0 }), stop: () => undefined }
-}
+export const openScriptsInProcess = (): Promise<ScriptRunner> => Promise.resolve(openLocalScripts(setImmediate))
