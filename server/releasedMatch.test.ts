@@ -18,7 +18,8 @@ it('gives the same scores, errors and replay', { timeout: scaledTimeout(120_000)
   const withoutDraw = ({ entries, replay }) => ({
     entries: entries.map(({ blocksWon: _, ...entry }) => entry),
     turns: replay?.turns.map(({ proposers: _, ...turn }) => turn),
-    logs: replay?.logs
+    // 0.10.0 logged lists as JSON, without spaces.
+    logs: replay?.logs.map(log => log.map(line => ({ ...line, text: line.text.replaceAll(', ', ',') })))
   })
   expect(saved.seeds.length).toBeGreaterThan(1)
   expect(seeds.map(withoutDraw)).toMatchObject(saved.seeds.map(withoutDraw))

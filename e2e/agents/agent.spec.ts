@@ -50,11 +50,8 @@ interface AgentSlice {
   }[]
 }
 
-/**
- * A script that can be stopped only by terminating its worker. It takes a few very slow steps, and
- * the interpreter checks its step budget only every 10,000 steps.
- */
-const UNSTOPPABLE =
+/** A script that takes a few very slow steps, so that only the fuel for built-ins stops it. */
+const SLOW_STEPS =
   'function decide() { let n = 3n; for (let i = 0; i < 17; i++) n *= n; for (let i = 0; i < 6000; i++) n * n; return { produce: true } }'
 
 /**
@@ -353,11 +350,11 @@ describe('an agent', () => {
       })
   )
 
-  it('terminates an uninterruptible script three times and then disables it, while its node keeps finalising blocks', () =>
+  it('stops a script inside a built-in three times and then disables it, while its node keeps finalising blocks', () =>
     report('unstoppable', async () => {
       // The previous test's script may have been stopped too.
       const before = await settledAgent(page)
-      await runScript(page, UNSTOPPABLE)
+      await runScript(page, SLOW_STEPS)
       const agent = await waitForAgent(
         page,
         'a stopped script',

@@ -26,8 +26,8 @@ const FORGETFUL = SOUND.replaceAll('node.disk', 'node.state')
 const RESTARTS = ['--attacks', 'restart', '--runs', '200']
 const TASK = ['--require', 'model=crash,nodes=3,goal=value']
 const startingWith = (code: string): string => SOUND.replace('start(node) {', `start(node) { ${code};`)
-/** This search compares 10¹² characters, and the interpreter cannot interrupt it. */
-const STUCK = startingWith("'a'.repeat(2e6).indexOf('a'.repeat(1e6) + 'b')")
+/** Each handler compares 10⁸ characters, which takes few steps and fits the fuel of one call. */
+const STUCK = SOUND.replace(/(?:start|receive)\(node.*?\) \{/g, "$& 'a'.repeat(2e4).indexOf('a'.repeat(1e4) + 'b');")
 const assignmentWith = (checks: string): string =>
   `format = 1\ntitle = "T"\nmodel = "crash"\nnodes = 3\ngoal = "value"\nattacks = ["delay"]\nruns = 5\ntask = "T"\nstarter = "//"\nchecks = '''\n${checks}'''`
 const readSubmission = (path: string) => readProtocol(onDisk(path))

@@ -15,7 +15,7 @@ const PAGE_BYTES = 64 * 1024
 const INTERPRETER_BYTES = 16 * 1024 * 1024
 /** The room that the QuickJS build has for its stack. */
 const STACK_ROOM_BYTES = 5 * 1024 * 1024
-/** Stack size of a script, enough for over a thousand simple nested calls. */
+/** The stack that QuickJS keeps in this memory for a script's variables. fuel.ts limits the engine's own stack. */
 export const STACK_BYTES = 256 * 1024
 /** QuickJS checks its stack only in some functions, so the others can write this far beyond the limit. */
 const STACK_OVERRUN_BYTES = 32 * 1024

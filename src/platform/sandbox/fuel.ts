@@ -12,10 +12,10 @@ export const FUEL_STEPS = 2_000_000
 /** The ticks of one call. Ordinary code takes 10 to 100 for each step, so it runs out of steps first. */
 export const FUEL_TICKS = 240_000_000
 /**
- * How many of the interpreter's recursive functions may be running at once. Plain recursion meets QuickJS's own limit
- * first. This one ends other nesting well before the smallest stack of a browser's worker does.
+ * How much of the engine's stack a call may use: enough for 1,040 plain nested calls, or 200 through callbacks. The
+ * smallest stack that was measured, that of a worker in Chromium, holds a sixth more.
  */
-export const MAX_DEPTH = 2000
+export const MAX_DEPTH = 10_500
 /** The ticks that a call from the interpreter to the host costs, beyond what the host does in the interpreter. */
 const HOST_CALL_TICKS = 1000
 /** Added to both allowances while the host is called. The QuickJS library would swallow a trap there. */

@@ -408,3 +408,31 @@ it('points at the fence of a script that was copied as Markdown', async () => {
     message: expect.stringContaining('Markdown')
   })
 })
+
+it('has the workbench’s console and structuredClone', async () => {
+  const source = `function decide(view) {
+    console.time('search')
+    console.table([{ a: 1 }])
+    console.assert(view.height < 0, 'low')
+    console.count()
+    console.log(new Set([1]), new Map([['a', [2]]]), new Uint8Array(2), /a/g, decide)
+    return structuredClone(view.agents)
+  }`
+  const run = (await openSandbox()).run(source, VIEW)
+  expect(resultOf(run)).toEqual(VIEW.agents)
+  expect(run.output).toEqual([
+    '[{a: 1}]',
+    'Assertion failed: low',
+    'default: 1',
+    'Set {1} Map {"a" => [2]} Uint8Array [0, 0] /a/g function'
+  ])
+})
+
+it.each([
+  '"use strict"\nfunction decide() { return 1 }\nexports.decide = decide',
+  'module.exports = { decide: () => 1 }',
+  'module.exports = () => 1',
+  'function decide() { return 1 }\nif (typeof module !== "undefined" && require.main === module) decide()'
+])('runs a script that was built for CommonJS: %j', async source => {
+  expect(resultOf((await openSandbox()).run(source, VIEW))).toBe(1)
+})

@@ -3,7 +3,7 @@
  * counts are part of the program, so they are the same in every engine and on every machine.
  *
  * Code can repeat only through a loop or through recursion. So `ticks` falls in each pass of a loop, in
- * each call that could recurse, and with the length of each copy or fill. `depth` is lower by one during each such
+ * each call that could recurse, and with the length of each copy or fill. `depth` is lower during each such
  * call. It bounds the engine's own stack, which QuickJS cannot see and whose size differs between engines.
  */
 import { constant, I32, leb } from '#core/crypto/wasm/assembler'
@@ -16,6 +16,13 @@ import type { WasmFunction } from './wasmReader.ts'
  * one, because it is an interpreter's, and runs a small part of its body for each instruction.
  */
 const SLOW_PASS_TICKS = 5
+/** A function of this size has a large frame on the engine's stack, and does enough that counting it costs little. */
+const LARGE_BODY_BYTES = 1000
+/**
+ * The engine's stack that a guarded call stands for, in units of about 40 bytes in V8. It includes the unguarded calls
+ * that lead to it. The largest function runs a `script`, and built-ins and operators reach it through a `callback`.
+ */
+const FRAME_WEIGHTS = { script: 10, callback: 16, other: 7 }
 /** Copying 2⁴ bytes takes about as long as a pass of a short loop. */
 const LOG_BYTES_PER_TICK = 4
 /** Both allowances start at the largest 32-bit integer, so that the module can set itself up. */
@@ -39,7 +46,7 @@ export function addMeter(module: Uint8Array): Uint8Array<ArrayBuffer> {
   const functions = functionsOf(sections)
   const guarded = guardsAmong(functions)
   const snippets = snippetsFor(ticks, depth, length)
-  const bodies = functions.map(each => meteredBody(each, guarded.has(each), snippets))
+  const bodies = functions.map(each => meteredBody(each, guarded.get(each) ?? 0, snippets))
   sections.set(Section.code, join([leb(bodies.length), ...bodies.flatMap(body => [leb(body.length), body])]))
   const parts = [...sections].flatMap(([id, content]) => [[id, ...leb(content.length)], content])
   return join([module.subarray(0, HEADER_BYTES), ...parts])
@@ -50,34 +57,30 @@ function exportOfGlobal([name, index]: [string, number]): Code {
   return [name.length, ...letters, GLOBAL_EXPORT, ...leb(index)]
 }
 
-/** Chooses functions so that every recursion passes through one. It prefers large ones, where a guard costs least. */
-function guardsAmong(functions: readonly WasmFunction[]): Set<WasmFunction> {
-  const guarded = new Set(functions.filter(({ isInTable }) => isInTable))
-  const finite = new Set<WasmFunction>()
-  const path: WasmFunction[] = []
+/** Chooses the functions that count towards `depth`, and their weights. Every recursion passes through one. */
+function guardsAmong(functions: readonly WasmFunction[]): Map<WasmFunction, number> {
+  const largest = functions.reduce((a, b) => (b.body.length > a.body.length ? b : a))
+  const hasLargeFrame = ({ body, callees }: WasmFunction): boolean => body.length > LARGE_BODY_BYTES && callees.size > 0
+  const guarded = new Set(functions.filter(each => each.isInTable || each.callees.has(largest) || hasLargeFrame(each)))
+  const visited = new Set<WasmFunction>()
+  const path = new Set<WasmFunction>()
   const visit = (caller: WasmFunction): void => {
-    if (guarded.has(caller) || finite.has(caller)) return
-    const earlier = path.indexOf(caller)
-    if (earlier >= 0) {
-      guarded.add(path.slice(earlier).reduce((a, b) => (b.body.length > a.body.length ? b : a)))
-      return
-    }
-    path.push(caller)
-    // Once a function on the path has a guard, the search returns to it, and the rest is visited again later.
-    const isCut = (): boolean => path.some(each => guarded.has(each))
-    for (const callee of caller.callees) {
-      const before = guarded.size
-      visit(callee)
-      if (guarded.size > before && isCut()) break
-    }
-    if (!isCut()) finite.add(caller)
-    path.pop()
+    if (path.has(caller)) guarded.add(caller)
+    if (guarded.has(caller) || visited.has(caller)) return
+    visited.add(caller)
+    path.add(caller)
+    caller.callees.forEach(visit)
+    path.delete(caller)
   }
-  for (const each of functions) visit(each)
-  return guarded
+  functions.forEach(visit)
+  const weightOf = (each: WasmFunction): number => {
+    if (each === largest) return FRAME_WEIGHTS.script
+    return each.callees.has(largest) ? FRAME_WEIGHTS.callback : FRAME_WEIGHTS.other
+  }
+  return new Map(Array.from(guarded, each => [each, weightOf(each)]))
 }
 
-type Snippets = Record<'tick' | 'slowTick' | 'copy' | 'enter' | 'leave', Code>
+type Snippets = Record<'tick' | 'slowTick' | 'copy', Code> & Record<'enter' | 'leave', (weight: number) => Code>
 
 /** @param length a global that holds the length of a copy while it is charged */
 function snippetsFor(ticks: number, depth: number, length: number): Snippets {
@@ -94,26 +97,28 @@ function snippetsFor(ticks: number, depth: number, length: number): Snippets {
     tick,
     slowTick: spend(ticks, constant(SLOW_PASS_TICKS)),
     copy: [...set(length), ...spend(ticks, ticksOfLength), ...get(length)],
-    enter: [...tick, ...spend(depth, constant(1))],
-    leave: [...get(depth), ...constant(1), Op.add, ...set(depth)]
+    enter: weight => [...tick, ...spend(depth, constant(weight))],
+    leave: weight => [...get(depth), ...constant(weight), Op.add, ...set(depth)]
   }
 }
 
-function meteredBody({ body, start, result, marks }: WasmFunction, isGuarded: boolean, snippets: Snippets): Uint8Array {
+/** @param weight 0 if the function does not count towards `depth` */
+function meteredBody({ body, start, result, marks }: WasmFunction, weight: number, snippets: Snippets): Uint8Array {
   const parts: ArrayLike<number>[] = []
+  const isGuarded = weight > 0
   let copied = 0
   const insert = (at: number, ...code: Code[]): void => {
     parts.push(body.subarray(copied, at), ...code)
     copied = at
   }
   // The block takes over the body's `end`, so that a branch out of the function passes `leave` too.
-  if (isGuarded) insert(start, snippets.enter, [Op.block, result])
+  if (isGuarded) insert(start, snippets.enter(weight), [Op.block, result])
   for (const mark of marks) {
     if (mark.op === Op.loop) insert(mark.end, mark.hasCall && !mark.hasSwitch ? snippets.slowTick : snippets.tick)
     else if (mark.op !== Op.return) insert(mark.start, snippets.copy)
-    else if (isGuarded) insert(mark.start, snippets.leave)
+    else if (isGuarded) insert(mark.start, snippets.leave(weight))
   }
-  insert(body.length, isGuarded ? [...snippets.leave, Op.end] : [])
+  insert(body.length, isGuarded ? [...snippets.leave(weight), Op.end] : [])
   return join(parts)
 }
 
