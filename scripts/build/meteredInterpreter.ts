@@ -49,10 +49,14 @@ export const meteredInterpreterForNode = (): Plugin => ({
   enforce: 'pre',
   load: {
     filter: { id: LOADER },
+    handler: () => `import { readFile } from 'node:fs/promises'
+        export const interpreterCode = () => readFile(new URL('./${FILE_NAME}', import.meta.url))`
+  },
+  generateBundle: {
+    // Vite removes the assets that a build for Node has emitted before this.
+    order: 'post',
     async handler() {
       this.emitFile({ type: 'asset', fileName: FILE_NAME, source: await meteredCode() })
-      return `import { readFile } from 'node:fs/promises'
-        export const interpreterCode = () => readFile(new URL('./${FILE_NAME}', import.meta.url))`
     }
   }
 })

@@ -111,7 +111,7 @@ An entry's script also has the [limits of every script](#agents-and-their-script
 | A configuration file | ${limit('src/agent/config/toml.ts', 'MAX_TOML_LENGTH')} characters | The file is refused. |
 | A script | ${limit('src/agent/config/config.ts', 'MAX_SCRIPT_LENGTH')} characters | The script is refused. |
 | Fuel for one call: the script's loop steps and function calls | ${limit('src/platform/sandbox/fuel.ts', 'FUEL_STEPS')} | The call is aborted. |
-| Fuel for one call: all the interpreter's work, including built-ins | ${limit('src/platform/sandbox/fuel.ts', 'FUEL_TICKS')} ticks. An instruction costs about 2, an element that a built-in visits about 5, and 16 copied bytes 1. | The call is aborted. |
+| Fuel for one call: all the interpreter's work, including built-ins | ${limit('src/platform/sandbox/fuel.ts', 'FUEL_TICKS')} ticks, and up to ${limit('src/platform/sandbox/fuel.ts', 'TICKS_PER_STEP')} more for each step. An instruction costs about 2, an element that a built-in visits about 5, and 16 copied bytes 1. | The call is aborted. |
 | Heap and stack of one call | ${limit('src/agent/script/view.ts', 'SCRIPT_MEMORY_BYTES')} and ${limit('src/platform/sandbox/boundedMemory.ts', 'STACK_BYTES')} | The call is aborted. |
 | Nesting of what a call returns | ${limit('src/platform/sandbox/scriptFailure.ts', 'MAX_ANSWER_DEPTH')} | The whole decision is rejected. |
 | Aborted calls in a row | ${limit('src/node/runtime/agent/agentRunner.ts', 'MAX_STRIKES')} | The script is stopped, and the agent follows only its configuration. |

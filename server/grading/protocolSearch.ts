@@ -7,7 +7,7 @@ import { StartError } from '../startError.ts'
 import { MIN_STEP_LIMIT } from './protocolOptions.ts'
 import type { Search } from './protocolOptions.ts'
 
-/** The processor time that `quorumble check` allows one run. It stops built-ins whose work is not counted in steps. */
+/** The processor time that `quorumble check` allows one run. It stops many calls of slow built-ins, which each fit their fuel. */
 const RUN_CPU_SECONDS = 120
 /** A search may take a second of processor time for this many steps of its limit, four times the usual. */
 const STEPS_PER_CPU_SECOND = 5000

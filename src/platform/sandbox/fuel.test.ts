@@ -34,9 +34,9 @@ describe('fuel', () => {
 
   it.each([
     ['distances', 'sum += Math.hypot(points[i % 150].x - i, points[i % 150].y)', 660_000],
-    ['pairs', 'const [x, y] = points[i % 150].square; sum += Math.exp(-(x * x + y * y) / 20)', 330_000],
+    ['pairs', 'const [x, y] = points[i % 150].square; sum += Math.exp(-(x * x + y * y) / 20)', 280_000],
     ['keys', 'const key = `${i % 32},${i % 31}`; seen.set(key, (seen.get(key) ?? 0) + 1)', 280_000],
-    ['small copies', 'const copy = { ...points[i % 150], at: [i % 32, 3].join() }; sum += copy.at.length', 600_000]
+    ['small copies', 'const copy = { ...points[i % 150], at: [i % 32, 3].join() }; sum += copy.at.length', 660_000]
   ])('lasts for two million steps of ordinary code with %s', (_, step, count) => {
     const points = 'Array.from({ length: 150 }, (_, i) => ({ x: i % 32, y: i % 7, square: [i % 31, i % 17] }))'
     const { result, fuelMilli } = run(`const points = ${points}, seen = new Map(); let sum = 0

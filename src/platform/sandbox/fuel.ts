@@ -9,8 +9,13 @@ import type { WasmGlobal } from './webAssembly.ts'
 export const STEPS_PER_CHECK = 10_000
 /** The loop steps and function calls of one call. */
 export const FUEL_STEPS = 2_000_000
-/** The ticks of one call. Ordinary code takes 10 to 100 for each step, so it runs out of steps first. */
+/** The ticks of one call, beyond those that its steps include. They last for about a second. */
 export const FUEL_TICKS = 240_000_000
+/**
+ * The ticks that a step includes. Ordinary code takes 10 to 200 for each step, so it runs out of steps first. Those that
+ * are left over at a check lapse, so idle steps earn nothing.
+ */
+export const TICKS_PER_STEP = 80
 /**
  * How much of the engine's stack a call may use: enough for 1,040 plain nested calls, or 200 through callbacks. The
  * smallest stack that was measured, that of a worker in Chromium, holds a sixth more.
@@ -19,13 +24,14 @@ export const MAX_DEPTH = 10_500
 /** The ticks that a call from the interpreter to the host costs, beyond what the host does in the interpreter. */
 const HOST_CALL_TICKS = 1000
 /** Added to both allowances while the host is called. The QuickJS library would swallow a trap there. */
-const HOST_CREDIT = 2 ** 26
+export const HOST_CREDIT = 2 ** 26
 
 export interface FuelUse {
   readonly steps: number
   readonly ticks: number
 }
 
+/** What a script has used before its top level runs. */
 export const NO_FUEL_USED: FuelUse = { steps: 0, ticks: 0 }
 
 /** What the metered WebAssembly exports. */

@@ -49,6 +49,7 @@ export class Guest {
       // QuickJS does not export its countdown. At the first check, it is the only word in the heap with this value.
       if (this.#countdownAt < 0) this.#countdownAt = memory.words.indexOf(STEPS_PER_CHECK, memory.heapStart / 4)
       this.#checkedSteps += STEPS_PER_CHECK
+      quickJs.settleSteps()
       return this.isOutOfSteps
     })
     const context = (this.context = runtime.newContext({ intrinsics: INTRINSICS }))

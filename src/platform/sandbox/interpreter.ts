@@ -4,7 +4,7 @@ import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-e
 import releaseSync from '@jitl/quickjs-wasmfile-release-sync'
 import { BoundedMemory } from './boundedMemory.ts'
 import type { Allocator, MemoryImage } from './boundedMemory.ts'
-import { chargeHostCall, FUEL_TICKS, MAX_DEPTH } from './fuel.ts'
+import { chargeHostCall, FUEL_TICKS, HOST_CREDIT, STEPS_PER_CHECK, TICKS_PER_STEP } from './fuel.ts'
 import type { Counters } from './fuel.ts'
 import { interpreterCode } from './interpreterCode.ts'
 import { wasm } from './webAssembly.ts'
@@ -43,11 +43,15 @@ export class MeteredQuickJs {
   /** The memory without any runtime. */
   readonly empty: MemoryImage
   readonly #counters: Counters
+  readonly #maxDepth: number
+  /** The ticks that had been used after the last interrupt check. */
+  #settledTicks = 0
 
-  constructor(module: QuickJSWASMModule, memory: BoundedMemory, counters: Counters) {
+  constructor(module: QuickJSWASMModule, memory: BoundedMemory, counters: Counters, maxDepth: number) {
     this.module = module
     this.memory = memory
     this.#counters = counters
+    this.#maxDepth = maxDepth
     this.empty = memory.capture()
     this.refuel()
   }
@@ -60,8 +64,17 @@ export class MeteredQuickJs {
   refuel(usedTicks = 0): void {
     const { ticks, depth, stackPointer } = this.#counters
     ticks.value = FUEL_TICKS - usedTicks
-    depth.value = MAX_DEPTH
+    this.#settledTicks = usedTicks
+    depth.value = this.#maxDepth
     stackPointer.value = this.memory.heapStart
+  }
+
+  /** Gives back the ticks that the steps since the last check include. Only an interrupt handler may call it. */
+  settleSteps(): void {
+    const used = this.usedTicks + HOST_CREDIT
+    const included = Math.min(used - this.#settledTicks, STEPS_PER_CHECK * TICKS_PER_STEP)
+    this.#counters.ticks.value += included
+    this.#settledTicks = used - included
   }
 
   /**
@@ -83,7 +96,7 @@ export class MeteredQuickJs {
   stackAfter(trap: Trap, context: QuickJSContext, reader: QuickJSHandle): string {
     if (trap === 'memory' || trap === 'crash') return ''
     this.#counters.ticks.value = STACK_TRACE_TICKS
-    this.#counters.depth.value = MAX_DEPTH
+    this.#counters.depth.value = this.#maxDepth
     try {
       // The stack may be full, and the reader needs a little of it.
       context.runtime.setMaxStackSize(0)
@@ -104,8 +117,11 @@ export function compileInterpreter(): Promise<WasmModule> {
   return compiled
 }
 
-/** @param code the result of `compileInterpreter`, which may come from another thread */
-export async function openQuickJs(code?: WasmModule): Promise<MeteredQuickJs> {
+/**
+ * @param maxDepth see `MAX_DEPTH`
+ * @param code the result of `compileInterpreter`, which may come from another thread
+ */
+export async function openQuickJs(maxDepth: number, code?: WasmModule): Promise<MeteredQuickJs> {
   const compiledCode = code ?? (await compileInterpreter())
   const memory = new BoundedMemory()
   let counters!: Counters
@@ -144,5 +160,5 @@ export async function openQuickJs(code?: WasmModule): Promise<MeteredQuickJs> {
   })
   memory.limitHeap(allocator, counters.stackPointer.value)
   isReady = true
-  return new MeteredQuickJs(module, memory, counters)
+  return new MeteredQuickJs(module, memory, counters, maxDepth)
 }

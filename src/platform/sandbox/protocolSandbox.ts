@@ -16,6 +16,12 @@ import { loopLineOf } from './loopLine.ts'
 /** The time between two of QuickJS's interrupt checks is that of about this many usual steps of a protocol. */
 const WORK_PER_CHECK = 6
 
+/**
+ * Recording a protocol's conditions nests its code far deeper than its author did, so only QuickJS's own limit and the
+ * engine's stack bound the depth. serveWorkbench.ts reports the latter.
+ */
+const UNLIMITED_DEPTH = 2 ** 30
+
 const OUT_OF_MEMORY: LoadError = {
   code: 'out-of-memory',
   message: `The nodes needed more than their ${SCRIPT_MEMORY_BYTES / 1024 / 1024} MiB of memory. Look for a list or a string that keeps growing.`,
@@ -27,6 +33,11 @@ const ENDLESS_LOOP = {
   message: 'The code did not finish. Look near this line for a loop that never ends.'
 } as const
 
+const CRASH = {
+  code: 'exception',
+  message: 'The protocol crashed the interpreter. Look for very deep recursion or nesting.'
+} as const
+
 const TRAP_ERRORS: Record<Trap, Omit<LoadError, 'line'>> = {
   memory: OUT_OF_MEMORY,
   fuel: {
@@ -34,16 +45,13 @@ const TRAP_ERRORS: Record<Trap, Omit<LoadError, 'line'>> = {
     message:
       'The code did too much work in one call. Look near this line for a loop over huge lists, strings or numbers.'
   },
-  depth: { code: 'exception', message: 'InternalError: stack overflow. Look for very deep recursion or nesting.' },
-  crash: {
-    code: 'exception',
-    message: 'The protocol crashed the interpreter. Look for very deep recursion or nesting.'
-  }
+  depth: CRASH,
+  crash: CRASH
 }
 
 /** @param onCall is called whenever a call into the protocol has returned */
 export async function openProtocolSandbox(onCall?: () => void): Promise<Interpreter> {
-  const quickJs = await openQuickJs()
+  const quickJs = await openQuickJs(UNLIMITED_DEPTH)
   const { module, memory } = quickJs
   let work = 0
   /** The error of the call that has left the current runtime unusable. */
@@ -83,6 +91,7 @@ export async function openProtocolSandbox(onCall?: () => void): Promise<Interpre
       context.runtime.setInterruptHandler(() => {
         work += WORK_PER_CHECK
         steps += STEPS_PER_CHECK
+        quickJs.settleSteps()
         return steps > FUEL_STEPS
       })
       const evaluate = (code: string): QuickJSHandle => context.unwrapResult(context.evalCode(code, 'guest.js'))

@@ -8,7 +8,7 @@ import type { QuickJSHandle } from 'quickjs-emscripten-core'
 import { SCRIPT_MEMORY_BYTES } from '#agent/script/view'
 import type { ScriptRun, ScriptView } from '#agent/script/view'
 import { MARKDOWN } from '#workbench/module'
-import { permilleOf } from './fuel.ts'
+import { MAX_DEPTH, permilleOf } from './fuel.ts'
 import { Guest } from './guest.ts'
 import type { GuestState } from './guest.ts'
 import { openQuickJs } from './interpreter.ts'
@@ -53,7 +53,7 @@ interface Options {
 }
 
 export async function openSandbox({ measuresMemory = true, code }: Options = {}): Promise<Sandbox> {
-  const sandbox = new ScriptSandbox(new Guest(await openQuickJs(code)), measuresMemory)
+  const sandbox = new ScriptSandbox(new Guest(await openQuickJs(MAX_DEPTH, code)), measuresMemory)
   return {
     run: (source, view) => sandbox.run(source, view === null || 'header' in view ? view : packView(view)),
     variableChangedBy: (source, view) => sandbox.variableChangedBy(source, packView(view))
@@ -141,6 +141,7 @@ class ScriptSandbox {
       script = this.#evaluate(source, body, COMMON_JS.decide)
       hasDrawn ||= guest.hasDrawn
     }
+    guest.quickJs.refuel(guest.fuel.ticks)
     // Random numbers differ from call to call, so a top level that draws them must run each time.
     if (script.ok && !hasDrawn) this.#keep(source, script)
     return script

@@ -38,7 +38,7 @@ it('waits for a worker that reports progress or heartbeats, and terminates one t
   }
   expect(workers[0].terminate).not.toHaveBeenCalled()
   vi.advanceTimersByTime(30_000)
-  expect(await result).toMatchObject({ error: { code: 'timeout' } })
+  expect(await result).toMatchObject({ error: { code: 'unavailable' } })
   expect(workers[0].terminate).toHaveBeenCalled()
 })
 

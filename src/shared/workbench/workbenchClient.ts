@@ -15,8 +15,8 @@ import type {
 import { failedCheck } from './workbenchScenario.ts'
 
 /**
- * How many seconds a worker may stay silent, although it sends heartbeats between handler calls. This stops
- * a call that hangs in a built-in that uses no fuel. Seconds are counted one by one, so a
+ * How many seconds a worker may stay silent, although it sends heartbeats between handler calls. Fuel ends
+ * a call far sooner, so this finds a worker that has ended without an event. Seconds are counted one by one, so a
  * device that sleeps loses only one.
  */
 const MAX_SILENT_SECONDS = 30
@@ -74,8 +74,7 @@ export class WorkbenchClient {
       const watchdog = setInterval(() => {
         if (++silentSeconds < this.maxSilentSeconds * (hasBegun ? 1 : START_FACTOR)) return
         if (!hasBegun) return this.#failToStart(`no answer in ${silentSeconds} s`)
-        const message = `One handler call took more than ${silentSeconds} s and was stopped. Look for a slow regular expression, huge numbers, or a loop over huge strings.`
-        this.#fail('timeout', message)
+        this.#fail('unavailable', `The sandbox has not answered for ${silentSeconds} s. Try again.`)
       }, 1000)
       this.#listener = note => {
         silentSeconds = 0

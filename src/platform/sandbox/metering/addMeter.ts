@@ -22,7 +22,7 @@ const LARGE_BODY_BYTES = 1000
  * The engine's stack that a guarded call stands for, in units of about 40 bytes in V8. It includes the unguarded calls
  * that lead to it. The largest function runs a `script`, and built-ins and operators reach it through a `callback`.
  */
-const FRAME_WEIGHTS = { script: 10, callback: 16, other: 7 }
+const FRAME_WEIGHTS = { script: 10, callback: 16, recursive: 7, large: 2 }
 /** Copying 2⁴ bytes takes about as long as a pass of a short loop. */
 const LOG_BYTES_PER_TICK = 4
 /** Both allowances start at the largest 32-bit integer, so that the module can set itself up. */
@@ -44,9 +44,9 @@ export function addMeter(module: Uint8Array): Uint8Array<ArrayBuffer> {
   append(Section.export, Object.entries({ ticks, depth, stackPointer: 0 }).map(exportOfGlobal))
 
   const functions = functionsOf(sections)
-  const guarded = guardsAmong(functions)
+  const weights = weightsOf(functions)
   const snippets = snippetsFor(ticks, depth, length)
-  const bodies = functions.map(each => meteredBody(each, guarded.get(each) ?? 0, snippets))
+  const bodies = functions.map(each => meteredBody(each, weights.get(each)!, snippets))
   sections.set(Section.code, join([leb(bodies.length), ...bodies.flatMap(body => [leb(body.length), body])]))
   const parts = [...sections].flatMap(([id, content]) => [[id, ...leb(content.length)], content])
   return join([module.subarray(0, HEADER_BYTES), ...parts])
@@ -57,11 +57,10 @@ function exportOfGlobal([name, index]: [string, number]): Code {
   return [name.length, ...letters, GLOBAL_EXPORT, ...leb(index)]
 }
 
-/** Chooses the functions that count towards `depth`, and their weights. Every recursion passes through one. */
-function guardsAmong(functions: readonly WasmFunction[]): Map<WasmFunction, number> {
+/** Returns how much each function counts towards `depth`. Every recursion passes through one that counts. */
+function weightsOf(functions: readonly WasmFunction[]): Map<WasmFunction, number> {
   const largest = functions.reduce((a, b) => (b.body.length > a.body.length ? b : a))
-  const hasLargeFrame = ({ body, callees }: WasmFunction): boolean => body.length > LARGE_BODY_BYTES && callees.size > 0
-  const guarded = new Set(functions.filter(each => each.isInTable || each.callees.has(largest) || hasLargeFrame(each)))
+  const guarded = new Set(functions.filter(each => each.isInTable || each.callees.has(largest)))
   const visited = new Set<WasmFunction>()
   const path = new Set<WasmFunction>()
   const visit = (caller: WasmFunction): void => {
@@ -75,9 +74,11 @@ function guardsAmong(functions: readonly WasmFunction[]): Map<WasmFunction, numb
   functions.forEach(visit)
   const weightOf = (each: WasmFunction): number => {
     if (each === largest) return FRAME_WEIGHTS.script
-    return each.callees.has(largest) ? FRAME_WEIGHTS.callback : FRAME_WEIGHTS.other
+    if (each.callees.has(largest)) return FRAME_WEIGHTS.callback
+    if (guarded.has(each)) return FRAME_WEIGHTS.recursive
+    return each.body.length > LARGE_BODY_BYTES && each.callees.size > 0 ? FRAME_WEIGHTS.large : 0
   }
-  return new Map(Array.from(guarded, each => [each, weightOf(each)]))
+  return new Map(functions.map(each => [each, weightOf(each)]))
 }
 
 type Snippets = Record<'tick' | 'slowTick' | 'copy', Code> & Record<'enter' | 'leave', (weight: number) => Code>
