@@ -10,7 +10,7 @@ export type Square = readonly [x: number, y: number]
 export const TURN_BLOCKS = 8
 export const DEFAULT_TURNS = 25
 
-/** On level 2, memes move slowly and an ally lends what its listeners lend it. */
+/** On level 2, memes move slowly and an ally lends half of what its listeners lend it. */
 export const MATCH_LEVELS = [1, 2] as const
 export type MatchLevel = (typeof MATCH_LEVELS)[number]
 

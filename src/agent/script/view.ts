@@ -153,7 +153,7 @@ export interface ScriptMatch {
     readonly like: number
     /** Its ally's key. */
     readonly ally: string | null
-    /** The tickets that it lends to an ally: one on level 1, and on level 2 as many as its listeners lend it. */
+    /** The tickets that it lends to an ally: one on level 1, and on level 2 half as many as its listeners lend it. */
     readonly lends: number
     /** The keys of the entries with which it cannot ally again. It is empty on level 1. */
     readonly formerAllies: readonly string[]

@@ -17,3 +17,9 @@ export const CROWD_SPEED = 5
 export const CROWD_MARGIN = 3
 /** The standard deviation of a listener's fixed place in its crowd, in squares. */
 export const CROWD_SPREAD = 1.5
+
+/**
+ * On level 2, an entry lends its ally one ticket for this many that its listeners lend it. With one for one, choosing
+ * allies would be worth twice as much as planning a route, and friends would gain more.
+ */
+export const TICKETS_PER_LOAN = 2

@@ -41,7 +41,7 @@ it('moves a meme like a chess king, and leaves one that is not moved', async () 
   expect(result.replay.fuel[0]).toEqual([10, 20, 30, 40, 50, 60])
 })
 
-it('lets an ally lend as many tickets as its listeners lend it', async () => {
+it('lets an ally lend half as many tickets as its listeners lend it', async () => {
   const result = await play(
     {
       a: (_, { keyOf }) => ({ ...at([8, 8]), offer: keyOf('b') }),
@@ -55,14 +55,14 @@ it('lets an ally lend as many tickets as its listeners lend it', async () => {
     const own = entries.map((_, entrant) =>
       listeners.reduce((sum, { love, like }) => sum + (2 * (love === entrant) + (like === entrant)) / 3, 0)
     )
-    const lent = entries.map(({ ally }) => own[ally] ?? 0)
+    const lent = entries.map(({ ally }) => (own[ally] ?? 0) / 2)
     const total = listeners.length + lent[0] + lent[1]
     for (const [entrant, move] of entries.entries()) {
       expect(move.lent).toBeCloseTo(lent[entrant])
       expect(move.chance).toBeCloseTo(0.5 + (1.5 * (own[entrant] + lent[entrant])) / total)
     }
     const seen = result.calls[index + 1]?.view.match.entries.find(({ name }) => name === 'a')
-    expect(seen?.lends ?? own[0]).toBeCloseTo(own[0])
+    expect(seen?.lends ?? own[0] / 2).toBeCloseTo(own[0] / 2)
   }
   expect(columnOf(result, 'ally', 0)).toEqual([null, 1, 1, 1, 1, 1])
 })

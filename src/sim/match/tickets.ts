@@ -4,6 +4,7 @@
  */
 import type { MatchLevel } from '#agent/script/tasteMap'
 import type { ListenerTurn } from '#shared/match/match'
+import { TICKETS_PER_LOAN } from '#shared/match/rules'
 import { publicKeyOf } from '#core/crypto/ed25519'
 import { taggedHash } from '#core/crypto/hash'
 import { utf8 } from '#core/encoding/bytes'
@@ -17,8 +18,8 @@ import { hasExpired, withVerdict } from '#core/state/endorsements'
 import type { Endorsement } from '#core/state/endorsements'
 import { REACTION_LIKE, REACTION_LOVE } from '#core/state/memes'
 
-/** A love and a like divide a listener's ticket into this many parts. */
-const PARTS_PER_TICKET = BACKING_POINTS.love + BACKING_POINTS.like
+/** A listener's ticket has this many parts, so that a love, a like and what an ally lends for them are whole numbers. */
+const PARTS_PER_TICKET = TICKETS_PER_LOAN * (BACKING_POINTS.love + BACKING_POINTS.like)
 
 /** The keys are the same in every match. An entry's key seeds its `Math.random`, so saved matches depend on them. */
 export const secretKeyAt = (position: number): Uint8Array => taggedHash('test-key', utf8(`match ${position}`))
@@ -33,7 +34,7 @@ const listenerKeyAt = (index: number): Uint8Array =>
 interface Holdings {
   /** The listeners and the allies, as a chain would list them. */
   readonly lenders: readonly Lender[]
-  /** What takes part in the draw. On level 2, these are thirds of tickets. */
+  /** What takes part in the draw. On level 2, these are sixths of tickets. */
   readonly drawn: readonly Lender[]
   readonly chances: Chances
   /** For each seat, the tickets that it lends to an ally. */
@@ -118,9 +119,11 @@ export class Tickets {
       const ally = this.#allies[proposer] ?? null
       held[proposer]!++
       drawn.push(part)
-      if (ally !== null) drawn.push({ position: proposer, backs: [{ proposer: ally, reason: 'ally' }] })
+      const isLentOn = ally !== null && held[proposer]! % TICKETS_PER_LOAN === 0
+      if (isLentOn) drawn.push({ position: proposer, backs: [{ proposer: ally, reason: 'ally' }] })
     }
-    return { lenders, drawn, chances: chancesOf(entries, drawn), lends: held.map(parts => parts / PARTS_PER_TICKET) }
+    const lends = held.map(parts => parts / PARTS_PER_TICKET / TICKETS_PER_LOAN)
+    return { lenders, drawn, chances: chancesOf(entries, drawn), lends }
   }
 }
 
