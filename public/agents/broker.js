@@ -8,11 +8,9 @@
  */
 const SPEED = 5
 const MARGIN = 3
-// The turns that it plans, and what each counts beside the one before.
-const TURNS_AHEAD = 5
-const PATIENCE = 0.85
+const TURNS_AHEAD = 6
 // It cannot go back to an ally, so a new one must lend this much more.
-const WORTH_A_CHANGE = 1
+const WORTH_A_CHANGE = 0.5
 const STEPS = [0, -1, 1].flatMap(x => [0, -1, 1].map(y => [x, y]))
 
 export function decide({ match, me, social, memory }) {
@@ -21,17 +19,19 @@ export function decide({ match, me, social, memory }) {
     const square = [0, 1].map(() => Math.random() * (match.size - 1))
     return { social: { meme: { square } } }
   }
-  const others = match.entries.filter(
-    entry => entry !== self && entry.square
-  )
+  const others = rivalsOf(self, match.entries, memory?.squares)
   const { crowds, now, next } = findCrowds(match, memory)
   const turns = Math.min(TURNS_AHEAD, match.turns - match.turn + 1)
   const future = foresee(crowds, others, turns, match.size)
-  const { square } = bestRoute(self.square, future)
+  const known = new Map()
+  const square = bestStep(self.square, (x, y) =>
+    routeWorth(x, y, future, known)
+  )
   const allying = chooseAlly(self, others, social.alliances, future)
+  const squares = match.entries.map(entry => entry.square)
   return {
     social: { meme: { square }, ...allying },
-    memory: { now, next }
+    memory: { now, next, squares }
   }
 }
 
@@ -77,48 +77,75 @@ function chooseAlly(self, others, alliances, future) {
   return { answers, offer: best.key }
 }
 
-// A rival's pull is already a part of each crowd's `rivalry`.
-const loanFrom = (rival, crowds, turn) =>
-  crowds.reduce(
-    (sum, { size, middle, rivalry }) =>
-      sum + (size * rivalPull(rival, middle, turn)) / rivalry,
-    0
-  )
+// An ally lends half as many tickets as it has from its audience.
+function loanFrom(rival, crowds, turn) {
+  let audience = 0
+  for (const { size, middle, rivalry } of crowds)
+    audience += (size * rivalPull(rival, middle, turn)) / rivalry
+  return audience / 2
+}
 
-// Finds the best way on from a square, and returns its next square and
-// its worth. Many routes cross, so `known` keeps the answers.
-function bestRoute(from, future, turn = 0, known = new Map()) {
-  let best = { square: from, worth: 0 }
-  if (turn === future.length) return best
-  for (const [dx, dy] of STEPS) {
-    const x = from[0] + dx
-    const y = from[1] + dy
-    const id = 10000 * turn + 100 * x + y
-    let worth = known.get(id)
-    if (worth === undefined) {
-      const later = bestRoute([x, y], future, turn + 1, known).worth
-      worth = audienceAt([x, y], future[turn]) + PATIENCE * later
-      known.set(id, worth)
-    }
-    if (worth > best.worth) best = { square: [x, y], worth }
-  }
-  return best
+// Returns the audience of the best route that begins on a square. Many
+// routes cross, so `known` keeps the answers.
+function routeWorth(x, y, future, known, turn = 0) {
+  const id = 10000 * turn + 100 * x + y
+  let worth = known.get(id)
+  if (worth !== undefined) return worth
+  let later = 0
+  if (turn + 1 < future.length)
+    for (let dx = -1; dx <= 1; dx++)
+      for (let dy = -1; dy <= 1; dy++) {
+        const way = routeWorth(x + dx, y + dy, future, known, turn + 1)
+        if (way > later) later = way
+      }
+  worth = audienceAt(x, y, future[turn]) + later
+  known.set(id, worth)
+  return worth
+}
+
+// Tries the nine squares that the meme can reach.
+function bestStep(from, worthOf) {
+  const squares = STEPS.map(step => plus(from, step))
+  const worths = squares.map(([x, y]) => worthOf(x, y))
+  return squares[worths.indexOf(Math.max(...worths))]
 }
 
 // The memes share a crowd by their pull, which fades with distance.
-function audienceAt(square, crowds) {
+function audienceAt(x, y, crowds) {
   let audience = 0
-  for (const { size, middle, rivalry } of crowds) {
-    const pull = pullAt(apart(square, middle))
-    audience += (size * pull) / (pull + rivalry)
+  for (const crowd of crowds) {
+    const dx = x - crowd.middle[0]
+    const dy = y - crowd.middle[1]
+    const pull = pullAt(dx * dx + dy * dy)
+    audience += (crowd.size * pull) / (pull + crowd.rivalry)
   }
   return audience
 }
-const pullAt = distance => 1 / (distance * distance + 6) ** 2
+const pullAt = squared => 1 / ((squared + 8) * (squared + 8))
 
-// It guesses that a rival comes half a square nearer in each turn.
-const rivalPull = ({ square }, middle, turn) =>
-  pullAt(Math.max(0, apart(square, middle) - (turn + 1) / 2))
+function rivalPull({ square, pace }, middle, turn) {
+  const distance = Math.max(
+    0,
+    apart(square, middle) - pace * (turn + 1)
+  )
+  return pullAt(distance * distance)
+}
+
+// It guesses that a rival who has just moved will make for each crowd
+// at nearly a square a turn, and that the others will stay.
+function rivalsOf(self, entries, lastSquares) {
+  return entries.flatMap((entry, i) => {
+    if (entry === self || !entry.square) return []
+    const last = lastSquares?.[i]
+    const sits = last && apart(last, entry.square) === 0
+    return {
+      key: entry.key,
+      ally: entry.ally,
+      square: entry.square,
+      pace: sits ? 0 : 0.8
+    }
+  })
+}
 
 // Lists the crowds of each coming turn, with the rivals' pull on them.
 function foresee(crowds, rivals, turns, mapSize) {
@@ -183,7 +210,7 @@ function locate({ love, like }, expected, { entries, size }) {
   const dx = (like.square[0] - x) / gap
   const dy = (like.square[1] - y) / gap
   const ideal =
-    (love.distance ** 2 - like.distance ** 2 + gap ** 2) / (2 * gap)
+    (love.distance ** 2 - like.distance ** 2 + gap * gap) / (2 * gap)
   const along = Math.max(-love.distance, Math.min(love.distance, ideal))
   const across = Math.sqrt(love.distance ** 2 - along ** 2)
   const placeAt = side => [

@@ -1,6 +1,6 @@
 /*
  * The joiner, for slow memes. It sits still like the sitter, but allies
- * with anyone, because an ally lends it a second audience.
+ * with anyone, because an ally lends it tickets too.
  */
 export function decide({ match, me, social }) {
   const self = match.entries.find(({ key }) => key === me.key)

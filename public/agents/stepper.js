@@ -13,23 +13,24 @@ export function decide({ match, me, social, memory }) {
     const square = [0, 1].map(() => Math.random() * (match.size - 1))
     return { social: { meme: { square } } }
   }
-  const others = match.entries.filter(
-    entry => entry !== self && entry.square
-  )
+  const others = rivalsOf(self, match.entries, memory?.squares)
   const { crowds, now, next } = findCrowds(match, memory)
   const [coming] = foresee(crowds, others, 1, match.size)
-  const square = bestStep(self.square, coming)
+  const square = bestStep(self.square, (x, y) =>
+    audienceAt(x, y, coming)
+  )
   const allying = allyWithAnyone(self, others, social.alliances)
+  const squares = match.entries.map(entry => entry.square)
   return {
     social: { meme: { square }, ...allying },
-    memory: { now, next }
+    memory: { now, next, squares }
   }
 }
 
 // Tries the nine squares that the meme can reach.
-function bestStep(from, crowds) {
+function bestStep(from, worthOf) {
   const squares = STEPS.map(step => plus(from, step))
-  const worths = squares.map(square => audienceAt(square, crowds))
+  const worths = squares.map(([x, y]) => worthOf(x, y))
   return squares[worths.indexOf(Math.max(...worths))]
 }
 
@@ -48,19 +49,41 @@ function allyWithAnyone(self, others, alliances) {
 }
 
 // The memes share a crowd by their pull, which fades with distance.
-function audienceAt(square, crowds) {
+function audienceAt(x, y, crowds) {
   let audience = 0
-  for (const { size, middle, rivalry } of crowds) {
-    const pull = pullAt(apart(square, middle))
-    audience += (size * pull) / (pull + rivalry)
+  for (const crowd of crowds) {
+    const dx = x - crowd.middle[0]
+    const dy = y - crowd.middle[1]
+    const pull = pullAt(dx * dx + dy * dy)
+    audience += (crowd.size * pull) / (pull + crowd.rivalry)
   }
   return audience
 }
-const pullAt = distance => 1 / (distance * distance + 6) ** 2
+const pullAt = squared => 1 / ((squared + 8) * (squared + 8))
 
-// It guesses that a rival comes half a square nearer in each turn.
-const rivalPull = ({ square }, middle, turn) =>
-  pullAt(Math.max(0, apart(square, middle) - (turn + 1) / 2))
+function rivalPull({ square, pace }, middle, turn) {
+  const distance = Math.max(
+    0,
+    apart(square, middle) - pace * (turn + 1)
+  )
+  return pullAt(distance * distance)
+}
+
+// It guesses that a rival who has just moved will make for each crowd
+// at nearly a square a turn, and that the others will stay.
+function rivalsOf(self, entries, lastSquares) {
+  return entries.flatMap((entry, i) => {
+    if (entry === self || !entry.square) return []
+    const last = lastSquares?.[i]
+    const sits = last && apart(last, entry.square) === 0
+    return {
+      key: entry.key,
+      ally: entry.ally,
+      square: entry.square,
+      pace: sits ? 0 : 0.8
+    }
+  })
+}
 
 // Lists the crowds of each coming turn, with the rivals' pull on them.
 function foresee(crowds, rivals, turns, mapSize) {
@@ -125,7 +148,7 @@ function locate({ love, like }, expected, { entries, size }) {
   const dx = (like.square[0] - x) / gap
   const dy = (like.square[1] - y) / gap
   const ideal =
-    (love.distance ** 2 - like.distance ** 2 + gap ** 2) / (2 * gap)
+    (love.distance ** 2 - like.distance ** 2 + gap * gap) / (2 * gap)
   const along = Math.max(-love.distance, Math.min(love.distance, ideal))
   const across = Math.sqrt(love.distance ** 2 - along ** 2)
   const placeAt = side => [
