@@ -70,6 +70,16 @@ describe('validateDecision', () => {
   })
 
   it.each([
+    [{ social: { meme: { square: null } } }, /^social\.meme\.square .* it is null$/],
+    [{ social: { meme: { square: undefined, caption: 'Hello' } } }, /^social\.meme\.square .* undefined$/],
+    [{ social: { meme: [3, 4] } }, /^social\.meme\.square /],
+    [[3, 4], /such as \{ social: \{ meme: \{ square/],
+    [{ social: { meme: { text: '' } } }, /^social\.meme\.text /]
+  ])('blames the field that is at fault in %j', (decision, message) => {
+    expect(validate(decision)).toMatchObject({ ok: false, detail: expect.stringMatching(message) })
+  })
+
+  it.each([
     ['a number instead of an object', 3],
     ['an array instead of an object', []],
     ['null instead of an object', null],

@@ -123,7 +123,7 @@ export function validateDecision(json: string, bounds: DecisionBounds): Result<D
     return invalidField('the decision', 'JSON-serialisable data')
   }
   if (typeof raw !== 'object' || raw === null || Array.isArray(raw))
-    return invalidField('the decision', 'an object such as { produce: true }')
+    return invalidField('the decision', 'an object such as { social: { meme: { square: [x, y] } } }')
   const fields = raw as Record<string, unknown>
   const stray = strayField(fields, 'the decision')
   if (stray !== null) return stray
@@ -290,6 +290,10 @@ function readMeme(raw: unknown): Result<ScriptMeme | null> {
   if (sticker != null && !isKeyOf(STICKERS, sticker))
     return invalidField('social.meme.sticker', `one of ${Object.keys(STICKERS).join(', ')}`)
   const needsText = square == null && scene == null && sticker == null
+  if (needsText && fields.text === undefined) {
+    const given = square === null ? 'null' : 'missing or undefined'
+    return invalidField('social.meme.square', `[x, y], unless the meme has a text or a scene, but it is ${given}`)
+  }
   if (typeof text !== 'string' || (needsText && text.trim() === '') || text.length > MAX_SCRIPT_MEME_LENGTH)
     return invalidField(
       'social.meme.text',
