@@ -37,7 +37,10 @@ export async function attemptToGrade(student: Student, work: Work): Promise<Atte
   let chosenDate: string | undefined
   for (const date of newestFirst) {
     chosenDate = date
-    files = await withArchivesOpened(all.filter(file => dateOf(file) === date))
+    files = await withArchivesOpened(
+      all.filter(file => dateOf(file) === date),
+      work
+    )
     if (files.some(file => mayHoldCode(file, work) && !work.isSupport(file.name))) break
   }
   return {
@@ -49,21 +52,21 @@ export async function attemptToGrade(student: Student, work: Work): Promise<Atte
 }
 
 /** Replaces the student's own archives with their files, and leaves out the folders. */
-async function withArchivesOpened(files: OwnFile[]): Promise<OwnFile[]> {
+async function withArchivesOpened(files: OwnFile[], work: Work): Promise<OwnFile[]> {
   const tooMany = `The submission has more than ${MAX_STUDENT_ARCHIVES} archives. Hand in one.`
   const allowed = files.filter(({ name }) => isZip(name)).slice(0, MAX_STUDENT_ARCHIVES)
   const opened: OwnFile[][] = []
   for (const file of files) {
     if (!isZip(file.name)) opened.push([file])
-    else if (allowed.includes(file)) opened.push(await contentsOf(file))
+    else if (allowed.includes(file)) opened.push(await contentsOf(file, work))
     else opened.push([{ ...file, ...unreadable(file.path, tooMany) }])
   }
   return opened.flat().filter(({ parts }) => parts.at(-1) !== '')
 }
 
 /** An archive that cannot be opened stays, and says why when it is read. */
-async function contentsOf(archive: OwnFile): Promise<OwnFile[]> {
-  const inside = await filesInZip(archive, MAX_STUDENT_ARCHIVE_BYTES)
+async function contentsOf(archive: OwnFile, { noun }: Work): Promise<OwnFile[]> {
+  const inside = await filesInZip(archive, MAX_STUDENT_ARCHIVE_BYTES, noun)
   if (typeof inside === 'string') return [{ ...archive, ...unreadable(archive.path, inside) }]
   return inside.map(file => withName({ ...file, parts: file.path.slice(archive.path.length + 1).split('/') }))
 }

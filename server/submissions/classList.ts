@@ -43,8 +43,9 @@ export async function readClass(
   for (const warning of warningsAbout(students, files)) printError(warning)
 
   await refuseLinksToOthers(students, root)
+  const byName = Map.groupBy(students, ({ name }) => name)
   return students.map(student => {
-    const hasNamesake = students.some(other => other !== student && other.name === student.name)
+    const hasNamesake = byName.get(student.name)!.length > 1
     return hasNamesake && student.key !== student.name
       ? { ...student, name: `${student.name} (${student.key})` }
       : student
@@ -86,12 +87,15 @@ function warningsAbout(students: Student[], files: SubmittedFile[]): Set<string>
 
 /** A cloned repository can hold a symbolic link to a classmate's work. */
 async function refuseLinksToOthers(students: Student[], root: string): Promise<void> {
+  const linksOf = ({ files }: Student) => files.filter(({ isLink, isLoose }) => isLink && !isLoose)
+  const linking = students.filter(student => linksOf(student).length > 0)
+  if (linking.length === 0) return
   const realPathOf = async (path: string): Promise<string> => (await realpath(path).catch(() => path)) + sep
   // A student's folder may itself be a link that leads out of the root.
   const classPaths = await Promise.all([root, ...students.map(({ path }) => path)].map(realPathOf))
-  for (const student of students) {
+  for (const student of linking) {
     const own = await realPathOf(student.path)
-    for (const file of student.files.filter(({ isLink, isLoose }) => isLink && !isLoose)) {
+    for (const file of linksOf(student)) {
       const target = await realPathOf(file.path)
       if (classPaths.some(path => target.startsWith(path)) && !target.startsWith(own))
         Object.assign(file, unreadable(file.path, 'The file is a link to another submission. Hand in the file itself.'))
@@ -112,9 +116,11 @@ async function filesAt(path: string, work: Work, isOnlyPath: boolean): Promise<S
   const named = { ...onDisk(path), isNamed: true }
   const isDirectory = await isFolder(path)
   if (!isDirectory && !isZip(path)) return [named]
-  const files = await (isDirectory ? filesInFolder(path, work.noun) : filesInZip(named, MAX_ARCHIVE_BYTES))
+  const files = await (isDirectory ? filesInFolder(path, work.noun) : filesInZip(named, MAX_ARCHIVE_BYTES, work.noun))
   if (!isOnlyPath) return typeof files === 'string' || files.length === 0 ? [named] : files
   if (typeof files === 'string') throw new StartError(`${path}: ${files}`)
   if (files.some(file => work.isSource(file.path) || isZip(file.path))) return files
+  const unopened = files.find(({ problem }) => problem !== undefined)
+  if (unopened !== undefined) throw new StartError(`${unopened.path}: ${unopened.problem}`)
   throw new StartError(`${path} has no ${work.fileTypes}. Name the folder or the zip archive of submissions.`)
 }

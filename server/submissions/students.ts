@@ -35,8 +35,9 @@ function merged(found: Student[]): Student[] {
     const name = student.layout === 'blackboard' ? '' : student.name
     const identity = [student.layout, student.key, name].join('/').normalize()
     const earlier = students.get(identity)
-    if (earlier === undefined) students.set(identity, { ...student, name: student.name.normalize() })
-    else earlier.files = [...earlier.files, ...student.files]
+    if (earlier === undefined)
+      students.set(identity, { ...student, name: student.name.normalize(), files: [...student.files] })
+    else for (const file of student.files) earlier.files.push(file)
   }
   return [...students.values()]
 }

@@ -9,7 +9,7 @@ import type { ZipEntry } from './zipArchive.ts'
 
 /** The size of a zip archive, which `quorumble check` holds in memory. */
 export const MAX_ARCHIVE_BYTES = 1024 * 1024 * 1024
-/** The levels of subfolders that `quorumble check` searches for submissions. */
+/** The levels of subfolders that are searched for submissions, on disk and in each archive. */
 const MAX_FOLDER_DEPTH = 12
 /** RTF, PDF or HTML, which a word processor or a browser saves under any name. */
 export const OTHER_FORMAT = /^\s*(?:\{\\rtf|%PDF|<!doctype|<html)/i
@@ -61,6 +61,8 @@ export const isFolder = async (path: string | Buffer): Promise<boolean> =>
 
 export const tooLarge = (maxBytes: number): string =>
   `The file is larger than ${maxBytes / 2 ** 20} MiB, which is too large to check.`
+const tooDeep = (noun: WorkNoun): string =>
+  `The folder is deeper than the limit of ${MAX_FOLDER_DEPTH} levels. Move the ${noun} up.`
 const problemOf = (error: unknown): string =>
   error instanceof StartError
     ? error.message
@@ -101,9 +103,7 @@ export async function filesInFolder(
   depth = MAX_FOLDER_DEPTH
 ): Promise<SubmittedFile[]> {
   const entries =
-    depth === 0
-      ? `The folder is deeper than the limit of ${MAX_FOLDER_DEPTH} levels. Move the ${noun} up.`
-      : await readdir(location, { withFileTypes: true, encoding: 'buffer' }).catch(problemOf)
+    depth === 0 ? tooDeep(noun) : await readdir(location, { withFileTypes: true, encoding: 'buffer' }).catch(problemOf)
   if (typeof entries === 'string') return [unreadable(onDisk(folder).path, entries)]
   const found = [[onDisk(`${folder}/`)]]
   for (const entry of entries) {
@@ -130,22 +130,33 @@ async function leadsElsewhere(link: Buffer, folder: Buffer): Promise<boolean> {
 }
 
 /** @returns a sentence if the archive cannot be read */
-export async function filesInZip(archive: SubmittedFile, maxBytes: number): Promise<SubmittedFile[] | string> {
+export async function filesInZip(
+  archive: SubmittedFile,
+  maxBytes: number,
+  noun: WorkNoun
+): Promise<SubmittedFile[] | string> {
   const zip = await archive.read(maxBytes)
   if (typeof zip === 'string') return zip
   try {
     const files: SubmittedFile[] = []
-    for await (const entry of listZip(zip)) files.push(fileInZip(archive.path, entry))
-    return files
+    const unopened = new Map<string, SubmittedFile>()
+    for await (const entry of listZip(zip)) {
+      const file = fileInZip(archive.path, entry, noun)
+      if (file.problem === undefined) files.push(file)
+      else unopened.set(file.path, file)
+    }
+    return [...files, ...unopened.values()]
   } catch (error) {
     return problemOf(error)
   }
 }
 
-function fileInZip(archive: string, entry: ZipEntry): SubmittedFile {
+function fileInZip(archive: string, entry: ZipEntry, noun: WorkNoun): SubmittedFile {
   const { name, hasLegacyName } = entry
   const parts = name.split(/[\\/]+/).filter((part, i) => !/^\.\.?$/.test(part) && (part !== '' || i > 0))
-  const clutter = parts.findIndex(isClutter)
+  const searched = parts.slice(0, MAX_FOLDER_DEPTH)
+  const clutter = searched.findIndex(isClutter)
+  if (clutter < 0 && parts.length > searched.length) return unreadable([archive, ...searched].join('/'), tooDeep(noun))
   if (clutter < 0) return { path: [archive, ...parts].join('/'), hasLegacyName, read: readerOf(entry) }
   // Clutter stands for its folder, which may be all that shows that a student exists.
   const path = [archive, ...parts.slice(0, clutter), ''].join('/')

@@ -52,10 +52,12 @@ export interface ZipEntry {
  */
 export async function* listZip(zip: Buffer): AsyncGenerator<ZipEntry> {
   const reader = new ZipReader(new Uint8ArrayReader(zip), OPTIONS)
+  // The total is known from the first entry on, so a long archive is refused before it is listed.
   let count = 0
+  const onprogress = (_done: number, total: number): void => void (count = total)
   try {
-    for await (const entry of reader.getEntriesGenerator()) {
-      if (++count > MAX_ENTRIES)
+    for await (const entry of reader.getEntriesGenerator({ onprogress })) {
+      if (count > MAX_ENTRIES)
         throw new StartError(
           `The archive has more than the limit of ${MAX_ENTRIES} entries. Unpack it, or leave out node_modules.`
         )
