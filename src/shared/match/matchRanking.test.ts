@@ -56,6 +56,13 @@ describe('places', () => {
     expect(standings.filter(({ rank, clearLead }, row) => clearLead && ranks[row + 1] === rank)).toEqual([])
   })
 
+  it('break such a chain with only five seeds', () => {
+    const means = Array.from({ length: 30 }, (_, i) => 0.5 + i / 30)
+    const field = Object.entries(noisyField(means, new Random(1, 0))).map(([name, each]) => [name, each.slice(0, 5)])
+    const standings = rankMatch(matchOf(Object.fromEntries(field)))
+    for (const { rank, score } of standings) expect(standings[rank - 1].score.mean - score.mean).toBeLessThan(0.2)
+  })
+
   it.each([2, 7, 30, 100])('put all of %i equal entries first in most matches', size => {
     const random = new Random(1, size)
     const fields = Array.from({ length: 50 }, () => noisyField(Array(size).fill(1), random))
