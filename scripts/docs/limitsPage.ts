@@ -263,7 +263,7 @@ Each [message](messages.md#wire-format) also has a maximum size.
 | Processor time of one run in \`quorumble check\` | ${limit('server/grading/protocolSearch.ts', 'RUN_CPU_SECONDS')} | The search gives up. |
 | An assignment | ${limit('src/shared/workbench/assignment.ts', 'MAX_STAGES')} stages of ${limit('src/shared/workbench/assignment.ts', 'MAX_POINTS')} points each | The assignment is refused. |
 | A zip archive of submissions | ${limit('server/submissions/submittedFiles.ts', 'MAX_ARCHIVE_BYTES')} and ${limit('server/submissions/zipArchive.ts', 'MAX_ENTRIES')} entries | The archive is refused. Unpack it, and name the folder. |
-| One student's code files | ${limit('server/grading/protocolFiles/candidates.ts', 'MAX_STUDENT_FILES')}, in ${limit('server/submissions/submittedFiles.ts', 'MAX_FOLDER_DEPTH')} levels of folders | The rest is not searched for the protocol. |
+| One student's code files | ${limit('server/grading/protocolFiles/candidates.ts', 'MAX_STUDENT_FILES')}, in ${limit('server/submissions/submittedFiles.ts', 'MAX_FOLDER_DEPTH')} levels of folders, also in an archive | The rest is not searched for the protocol. |
 | One student's own zip archives | ${limit('server/submissions/attempts.ts', 'MAX_STUDENT_ARCHIVES')}, of ${limit('server/submissions/attempts.ts', 'MAX_STUDENT_ARCHIVE_BYTES')} each | The archive is not opened, and the report says so. |
 `
 }

@@ -13,7 +13,7 @@ import { cannotWrite } from './checkOutput.ts'
 /** It ends in .csv, so it is not taken for a submission if it lies among them. */
 const SEEDS_FILE = 'grading-seeds.csv'
 /** Students try small seeds at home, so a secret one is at least this. */
-const MIN_SECRET_SEED = 1_000_000
+export const MIN_SECRET_SEED = 1_000_000
 
 /** Each grading gets a new one, because the counterexamples in its feedback can reveal it. */
 export const withSecretSeed = (search: Search): Search => ({

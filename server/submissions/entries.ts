@@ -2,8 +2,8 @@
 import { recognisePlatform } from './layouts.ts'
 import type { SubmittedFile } from './submittedFiles.ts'
 
-/** A table of grades from an earlier run, or a file that a platform or a package manager wrote. */
-const NOT_A_SUBMISSION = /\.csv$|^(?:index\.html|package(?:-lock)?\.json|submission_metadata\.yml)$/i
+/** A table of grades from an earlier run, or a file that a platform, a package manager or `try --new` wrote. */
+const NOT_A_SUBMISSION = /\.csv$|^(?:index\.html|package(?:-lock)?\.json|submission_metadata\.yml|agent-types\.d\.ts)$/i
 
 /** A file with its path below some folder. The last part of a folder's path is empty. */
 export type PlacedFile = SubmittedFile & { parts: string[] }

@@ -12,10 +12,10 @@ import type { Work } from '../../submissions/work.ts'
 /** The names of a project's files, as opposed to those of students. */
 const USUAL_NAME = /(?:^|\/)(?:agent|bot|config|index|main|script)\.[^/]+$/i
 const TOOL_CONFIGURATION = /(?:^|\/)(?:bunfig|cargo|mise|netlify|pyproject|wrangler)\.toml$/i
-/** A declaration of `decide`, an assignment to it, or an export under that name. */
-const DEFINES_DECIDE = /\b(?:function[\s*]+|(?:const|let|var|as)\s+)decide\b|\bdecide\s*=(?!=)/
 
 export const isConfiguration = (path: string): boolean => agentPartOf(path) === 'toml'
+/** Such as the file that `--new` writes beside the starter. It holds no code, so it is left out without a word. */
+export const isDeclarations = (path: string): boolean => /\.d\.[cm]?ts$/i.test(path)
 export const hasUsualName = (path: string): boolean => USUAL_NAME.test(path)
 
 export const AGENTS: Work = {
@@ -39,10 +39,10 @@ function isOneProject(_folder: Entry, entries: Entry[], mayBeOneUpload: boolean)
 /** Removes the extensions of an agent's file, so that `ada.toml.txt` and `ada.ts` are both Ada's. */
 export const ownerOf = (name: string): string => name.replace(/\.(?:toml|[cm]?[jt]s)(?:\.txt)?$/i, '')
 
-/** Reads the text, so that no script runs before the match. A false positive gets a row with the sandbox's message. */
-export async function definesDecide(file: SubmittedFile): Promise<boolean> {
+/** @returns an empty string if the file cannot be read as text */
+export async function sourceOf(file: SubmittedFile): Promise<string> {
   const bytes = await file.read(MAX_AGENT_FILE_BYTES)
-  return typeof bytes !== 'string' && DEFINES_DECIDE.test(decodeTextFile(bytes) ?? '')
+  return typeof bytes === 'string' ? '' : (decodeTextFile(bytes) ?? '')
 }
 
 /** @param files a script, a configuration, or one of each */

@@ -56,7 +56,7 @@ function rankingLines(results: readonly EntrantResults[], { seeds, blocks }: Con
     '',
     ...tableLines(['Rank', 'Blocks won', 'Influence', 'Turns lost', 'Memes', 'Agent'], rows),
     '',
-    noiseNote(seeds)
+    noiseNote(seeds, '~ marks a tie: the lead over the next agent is within the noise.')
   ]
 }
 

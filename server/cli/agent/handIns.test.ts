@@ -5,6 +5,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { collectNotes, folderWith, protocol, rowsIn, saved, zipOf } from '#server/testing/submissions'
 import { MAX_AGENT_FILE_BYTES, MAX_ENTRANTS } from '#shared/contest/contest'
 import { readHandIns } from './handIns.ts'
+import { readShipped } from './shippedAgents.ts'
 
 vi.mock('node:fs/promises', async original => {
   const fs = await original<{ readFile: typeof readFile }>()
@@ -59,10 +60,7 @@ describe('a folder', () => {
     [{ 'ada.cjs.txt': agent('a'), 'agent.js': agent('b'), 'package.json': '{}' }, ['ada: a', 'agent: b']],
     [{ 'test.js': agent('t'), 'eslint.config.js': '' }, ['test: t']],
     [{ 'ada/mine.js': agent('a'), 'ada/config.toml': 't' }, ['ada: a + t']],
-    [
-      { 'ada/x.js': agent('x'), 'ada/y.js': `export ${agent('y')}`, 'bo.js': agent('b') },
-      ['ada/x: x', 'ada/y: y', 'bo: b']
-    ],
+    [{ 'ada/x.js': agent('x'), 'ada/y.js': `export ${agent('y')}`, 'bo.js': agent('b') }, ['ada: y', 'bo: b']],
     [
       { 'ada.zip': zipOf({ 'p/src/a.js': agent('a'), 'p/Cargo.toml': 'x' }), 'bo/agent.mjs': '//b' },
       ['ada: a', 'bo: b']
@@ -117,6 +115,35 @@ describe('a folder', () => {
     const rows = ['ada: a', 'greta: g', row(/^mal: .*link to another submission/), ...unfollowed]
     expect(await rowsOf(folder)).toEqual(rows)
     expect(await rowsIn([folder])).toEqual(rows)
+  })
+})
+
+describe('a hand-in with several candidates', () => {
+  const source = `import { aim } from './aim.js'\n${agent('source')}`
+  const copied = readShipped('forecaster.js').replaceAll('\n', '\r\n')
+  const withClassmate = (files: Record<string, string>) =>
+    folderWith({
+      ...Object.fromEntries(Object.entries(files).map(([name, text]) => [`ada/${name}`, text])),
+      'bo/agent.js': agent('b')
+    })
+
+  it.each([
+    [{ 'agent.js': agent('a'), 'agent_old.js': agent('old'), 'agent - Copy.js': agent('copy') }, 'a'],
+    [{ 'mine.js': agent('a'), 'old.js': agent('old'), 'backup/agent.js': agent('backup') }, 'a'],
+    [{ 'v9.js': agent('9'), 'v10.js': agent('10') }, '10'],
+    [{ 'src/a.js': agent('a'), 'forecaster.js': copied, 'agent.js': readShipped('starter.js') }, 'a'],
+    [{ 'src/main.js': source, 'src/aim.js': 'export const aim = 1', 'dist/bundle.js': agent('built') }, 'built'],
+    [{ 'agent.js': agent('a'), 'agent.toml': 't', 'x.js': agent('x'), 'x.toml': 'x', 'meme.toml': 'm' }, 'a + t'],
+    [{ 'agent.js': agent('a'), 'x.js': agent('x'), 'x.toml': 'x' }, 'a'],
+    [{ 'config.toml': 't', 'social.toml': 's' }, 't']
+  ])('has one entry, case %#', async (files, tags) => {
+    expect(await rowsOf(withClassmate(files))).toEqual([`ada: ${tags}`, 'bo: b'])
+  })
+
+  it('says which, and enters another that the teacher names', async () => {
+    const folder = withClassmate({ 'agent.js': agent('a'), 'fast.js': agent('f'), 'agent-types.d.ts': '' })
+    expect(await passedOverIn(folder)).toEqual(['ada/fast.js: Each student has one entry, and this one’s is agent.js.'])
+    expect(await rowsOf(folder, join(folder, 'ada/fast.js'))).toEqual(['ada: f', 'bo: b'])
   })
 })
 

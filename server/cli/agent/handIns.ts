@@ -10,7 +10,7 @@ import { readClass } from '../../submissions/classList.ts'
 import type { Student } from '../../submissions/studentOfEntry.ts'
 import { hasWildcard, isZip, onDisk } from '../../submissions/submittedFiles.ts'
 import { expandWildcards } from '../../submissions/wildcards.ts'
-import { AGENTS, ownerOf, readAgent } from './agentFiles.ts'
+import { AGENTS, isDeclarations, ownerOf, readAgent } from './agentFiles.ts'
 import { agentsOf, isIncidental } from './studentAgents.ts'
 import type { PassedOver } from './studentAgents.ts'
 
@@ -31,6 +31,8 @@ export interface HandIns {
  */
 export async function readHandIns(paths: readonly string[], layout?: string): Promise<HandIns> {
   const { files, folders } = await sortPaths(paths)
+  if (paths.length > 0 && files.length + folders.length === 0)
+    throw new StartError(`${paths[0]} holds only types. Name the agent’s .js file.`)
   const isClass = folders.length > 0
   const outside = files.filter(file => !folders.some(folder => resolve(file).startsWith(resolve(folder) + sep)))
   const isOnlyPath = folders.length === 1 && outside.length === 0
@@ -53,7 +55,7 @@ export async function readHandIns(paths: readonly string[], layout?: string): Pr
   if (isClass && entrants.length === 0)
     throw new StartError(`${folders[0]} has no agents. Name the folder that holds their .toml or .js files.`)
   for (const [name, group] of namedAgents) entrants.push(await readAgent(name, group))
-  // Only the contents show whether a student has several agents.
+  // An incidental file may have turned out to be an agent.
   refuseCrowd(entrants.length)
   return {
     entrants: withUniqueNames(entrants).sort((a, b) => compareText(a.name, b.name)),
@@ -74,7 +76,7 @@ async function sortPaths(paths: readonly string[]): Promise<{ files: string[]; f
       throw new StartError(`${path} cannot be read (${code}). Check the path and its permissions.`)
     })
     if (stats.isDirectory() || isZip(path)) folders.push(path)
-    else files.push(path)
+    else if (!isDeclarations(path)) files.push(path)
   }
   return { files, folders }
 }

@@ -3,7 +3,10 @@ import type { ScriptView } from '#agent/script/view'
 import type { Entrant } from '#shared/contest/contest'
 import type { MatchResults, MatchTurn } from '#shared/match/match'
 import type { OutputFormat } from './tryOptions.ts'
-import { notePrinter } from './tryOutput.ts'
+import { formatFuel, notePrinter } from './tryOutput.ts'
+
+/** The turns whose fuel is listed on one line, which fits a narrow terminal. */
+const TURNS_PER_LINE = 5
 
 /** @param turn adds that turn's view, decision and outcome, and limits the log to it */
 export function printCalls(
@@ -24,8 +27,21 @@ export function printCalls(
   else if (turn !== undefined) lines.push('The script was not called, because the match or the script had ended.')
   lines.push(...(log.length === 0 ? ['It logged nothing. Call console.log in decide.'] : log))
   if (call?.answer != null) lines.push(`decision = ${call.answer}`)
+  const fuel = replay!.fuel?.[index] ?? []
+  if (turn === undefined) lines.push(...fuelLines(fuel))
+  else if (call !== undefined) lines.push(`It used ${formatFuel(fuel[turn - 1] ?? 0)} of the turn’s fuel.`)
   if (call !== undefined) lines.push('', ...outcomeLines(replay!.turns[turn! - 1]!, index))
   for (const line of [...lines, '']) notePrinter(format)(line)
+}
+
+function fuelLines(fuel: readonly number[]): string[] {
+  const lines = ['', 'The share of each turn’s fuel that it used:']
+  for (let start = 0; start < fuel.length; start += TURNS_PER_LINE) {
+    const shares = fuel.slice(start, start + TURNS_PER_LINE)
+    const turns = shares.length === 1 ? `turn ${start + 1}:` : `turns ${start + 1}–${start + shares.length}:`
+    lines.push(turns.padEnd('turns 121–125:'.length) + shares.map(share => formatFuel(share).padStart(9)).join(''))
+  }
+  return lines
 }
 
 /** Lists what matters in a match, each part under the name by which a script reads it. */

@@ -1,16 +1,19 @@
-/** Chooses the agents among one student's files, and gives the reason for every file that it leaves out. */
-import { failedEntrant, groupByAgent, isTypeScript, withoutAgentExtension } from '#shared/contest/contestEntrants'
+/** Finds the agent among one student's files, and gives the reason for every file that it leaves out. */
+import { failedEntrant, groupByAgent } from '#shared/contest/contestEntrants'
 import type { Entrant } from '#shared/contest/contest'
 import { attemptToGrade, mayHoldCode } from '../../submissions/attempts.ts'
 import type { OwnFile } from '../../submissions/attempts.ts'
 import type { Student } from '../../submissions/studentOfEntry.ts'
-import { CODE, isHelper, PROJECT_FOLDER } from '../../submissions/submittedFiles.ts'
-import { AGENTS, definesDecide, hasUsualName, isConfiguration, readAgent } from './agentFiles.ts'
+import { CODE, PROJECT_FOLDER } from '../../submissions/submittedFiles.ts'
+import { AGENTS, hasUsualName, isConfiguration, isDeclarations, readAgent, sourceOf } from './agentFiles.ts'
+import { chooseAgent, definesDecide } from './chooseAgent.ts'
 
 /** The scripts of one student that `quorumble try` reads in search of agents. */
 const MAX_STUDENT_SCRIPTS = 200
 /** A message about a missing agent names this many of the files that are there. */
 const MAX_NAMED_FILES = 3
+/** The files of one student that are listed for the same reason. The rest are counted, so that the ranking stays in view. */
+const MAX_LISTED_FILES = 5
 
 export interface PassedOver {
   path: string
@@ -28,9 +31,10 @@ export function isIncidental({ layout, name, files }: Student): boolean {
   })
 }
 
-/** @returns at least one entrant, unless the student is incidental */
+/** @returns one entrant, unless the student is incidental or the command line names several of their files */
 export async function agentsOf(student: Student): Promise<{ entrants: Entrant[]; passedOver: PassedOver[] }> {
-  const { files, otherCode, isOrderKnown } = await attemptToGrade(student, AGENTS)
+  const { files: all, otherCode, isOrderKnown } = await attemptToGrade(student, AGENTS)
+  const files = all.filter(({ name }) => !isDeclarations(name))
   const code = files.filter(file => file.isNamed || mayHoldCode(file, AGENTS)).sort(likeliestFirst)
   const ofOtherAttempts = otherCode.map(({ path }) => ({
     path,
@@ -39,13 +43,15 @@ export async function agentsOf(student: Student): Promise<{ entrants: Entrant[];
   if (!isOrderKnown) {
     const reason = 'The dates of the attempts cannot be read. Remove all but the latest.'
     const passedOver = [...code, ...otherCode].map(({ path }) => ({ path, reason }))
-    return { entrants: [failedEntrant(student.name, reason)], passedOver }
+    return { entrants: [failedEntrant(student.name, reason)], passedOver: shortened(passedOver) }
   }
 
   const scripts = code.filter(({ name }) => CODE.test(name))
-  const deciding: OwnFile[] = []
-  for (const script of scripts.slice(0, MAX_STUDENT_SCRIPTS)) if (await definesDecide(script)) deciding.push(script)
-  const chosen = [...chooseFiles(code, deciding, !isIncidental(student)), ...otherCode.filter(({ isNamed }) => isNamed)]
+  const unread = new Set(scripts.slice(MAX_STUDENT_SCRIPTS).filter(({ isNamed }) => !isNamed))
+  const candidates = [...code.filter(file => !unread.has(file)), ...otherCode.filter(({ isNamed }) => isNamed)]
+  const sources = new Map<OwnFile, string>()
+  for (const script of scripts.slice(0, MAX_STUDENT_SCRIPTS)) sources.set(script, await sourceOf(script))
+  const chosen = chooseAgent(candidates, sources, !isIncidental(student))
 
   const entrants: Entrant[] = []
   const isOnePair = chosen.length === 2 && chosen.filter(({ name }) => isConfiguration(name)).length === 1
@@ -55,53 +61,42 @@ export async function agentsOf(student: Student): Promise<{ entrants: Entrant[];
 
   const passedOver = ofOtherAttempts.filter(({ path }) => !chosen.some(file => file.path === path))
   for (const file of code.filter(each => !chosen.includes(each))) {
-    const isUnread = scripts.includes(file, MAX_STUDENT_SCRIPTS)
-    const reason = isUnread
+    const reason = unread.has(file)
       ? `The hand-in has more than ${MAX_STUDENT_SCRIPTS} scripts. Remove those that are not agents.`
-      : await reasonToPassOver(file)
+      : await reasonToPassOver(file, sources.get(file), chosen)
     passedOver.push({ path: file.path, reason })
   }
-  if (entrants.length > 0) return { entrants, passedOver }
+  if (entrants.length > 0) return { entrants, passedOver: shortened(passedOver) }
   if (!isIncidental(student))
-    return { entrants: [failedEntrant(student.name, describeMissing(student, files))], passedOver }
+    return {
+      entrants: [failedEntrant(student.name, describeMissing(student, files))],
+      passedOver: shortened(passedOver)
+    }
   // A loose file may be a student's work in the wrong format.
   for (const { path } of files.filter(file => file.isLoose && !code.includes(file)))
     passedOver.push({ path, reason: 'It is not a .js, .toml or .zip file.' })
-  return { entrants, passedOver }
+  return { entrants, passedOver: shortened(passedOver) }
 }
 
 function likeliestFirst(a: OwnFile, b: OwnFile): number {
   return Number(hasUsualName(b.name)) - Number(hasUsualName(a.name)) || a.parts.length - b.parts.length
 }
 
-/**
- * @param deciding the scripts that define `decide`
- * @param needsRow whether a file that cannot play is better than none
- */
-function chooseFiles(code: OwnFile[], deciding: OwnFile[], needsRow: boolean): OwnFile[] {
-  const own = code.filter(({ name }) => !AGENTS.isSupport(name))
-  const configurations = own.filter(({ name }) => isConfiguration(name))
-  const configured = new Set(configurations.map(({ path }) => withoutAgentExtension(path)))
-  const runnable = deciding.filter(({ name }) => !isTypeScript(name))
-  const scripts = code.filter(file => {
-    if (isConfiguration(file.name)) return false
-    const isAgent = runnable.includes(file) && !isHelper(file.name)
-    return isAgent || configured.has(withoutAgentExtension(file.path))
-  })
-  if (scripts.length === 0) {
-    // A broken script gets the row, so that a configuration does not play without it.
-    const broken = needsRow ? own.filter(({ name }) => !isConfiguration(name)) : []
-    const mayBeTest = configurations.length === 0 ? runnable : []
-    scripts.push(...[...broken.filter(file => deciding.includes(file)), ...mayBeTest, ...broken].slice(0, 1))
-  }
-  return code.filter(file => file.isNamed || scripts.includes(file) || configurations.includes(file))
-}
-
-async function reasonToPassOver(file: OwnFile): Promise<string> {
+async function reasonToPassOver(file: OwnFile, source: string | undefined, chosen: OwnFile[]): Promise<string> {
   if (file.problem !== undefined) return file.problem
   if (AGENTS.isSupport(file.name)) return 'Its name is that of a test, a helper or the settings of a tool.'
+  const hasOneEntry = `Each student has one entry, and this one’s is ${chosen.map(({ name }) => name).join(' with ')}.`
+  if (isConfiguration(file.name)) return hasOneEntry
   const { problem } = await readAgent(file.name, [{ ...file, path: file.name }])
-  return problem?.message ?? 'It does not define decide, and an agent cannot import other files.'
+  if (problem !== undefined) return problem.message
+  return definesDecide(source) ? hasOneEntry : 'It does not define decide, and an agent cannot import other files.'
+}
+
+function shortened(files: PassedOver[]): PassedOver[] {
+  return [...Map.groupBy(files, ({ reason }) => reason)].flatMap(([reason, alike]) => {
+    if (alike.length <= MAX_LISTED_FILES) return alike
+    return [{ path: alike[0]!.path, reason: `${reason} The same holds for ${alike.length - 1} more files.` }]
+  })
 }
 
 function describeMissing({ path }: Student, files: OwnFile[]): string {

@@ -1,10 +1,9 @@
-import { execFile, spawn } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { mkdir, mkdtemp, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { promisify } from 'node:util'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { SCENES, STICKERS } from '#agent/pictures/scenes'
+import { houseAgentsOf } from '#shared/match/houseAgents'
 import { readShipped } from './shippedAgents.ts'
 import { runTry } from './tryCommand.ts'
 import { readTryOptions } from './tryOptions.ts'
@@ -53,7 +52,14 @@ describe('the options of quorumble try', () => {
     ['--watch', '--watch needs a file'],
     ['--log', 'Say whose log to show'],
     ['--save no-such-folder/match.json', 'no-such-folder/match.json'],
-    ['match.json my.js', 'name only that file'],
+    ['one.json two.json', 'Name one saved match at most'],
+    ['--level 3', '--level is "3". Give 1 or 2.'],
+    ['--family chaos --level 2', 'either --family or --level'],
+    ['--field 101', '--field is "101". Give a whole number from 1 to 100.'],
+    ['--field 2', 'there are 4 agents already'],
+    ['--field 9 --no-house', 'either --field or --no-house'],
+    ['match.json --field 9', 'brings its own field'],
+    ['--compare old.js', '--compare needs one agent'],
     ['--save my.js', 'ends in .json'],
     ['no-such-agent.js', 'no-such-agent.js cannot be read (ENOENT)']
   ])('reject %s', async (args, message) => {
@@ -69,7 +75,10 @@ describe('quorumble try', () => {
     const { isOk, out } = await run(path, ...SHORT, '--turn', '2')
     expect(isOk).toBe(true)
     expect(out).toMatch(/^match\.listeners\[0\] = \{"love":\{"square":\[\d+,\d+\],"distance":\d+\}/m)
-    expect(out).toMatch(/^turn 2: going to \[\d+,\d+\]\ndecision = \{"social"/m)
+    expect(out).toMatch(
+      /^turn 2: going to \[[\d.]+,[\d.]+\]\ndecision = \{"social".*\nIt used <?\d\.\d % of the turn’s fuel/m
+    )
+    expect(out).toMatch(/^\w+ won with \d\.\d\d\. \w+ beat \w+ on /m)
     expect(out).toMatch(/^Of 24 listeners, \d+ then loved its meme/m)
     expect(out).toMatch(/\d\.\d\d +forecaster \(house\)$/m)
     expect(out).toMatch(/^my scores \d\.\d\d\. /m)
@@ -100,12 +109,103 @@ describe('quorumble try', () => {
     expect(out).not.toContain('(house)')
   })
 
-  it('plays a folder on seeds that no single author knows', async () => {
-    const seedWith = async (rival: string) =>
-      JSON.parse((await run(await folderWith({ 'a.js': at(1, 1), 'b.js': rival }), '--json', ...SHORT)).out).firstSeed
-    const seed = await seedWith(at(2, 2))
-    expect(await seedWith(at(2, 2))).toBe(seed)
-    expect(await seedWith(at(2, 3))).not.toBe(seed)
+  it('draws a folder’s seeds whatever its entries are, and records them', { tags: 'slow' }, async () => {
+    const folder = await folderWith({ 'in/a.js': at(1, 1), 'in/b.js': at(9, 9) })
+    const [handIns, saved] = [join(folder, 'in'), join(folder, 'match.json')]
+    const first = await run(handIns, '--json', '--save', saved, ...SHORT)
+    const { firstSeed, ranking } = JSON.parse(first.out)
+    expect(first.err).toContain(`To repeat them, give --seed-start ${firstSeed}.`)
+    expect(ranking[0]).toMatchObject({ firstSeed })
+    expect(JSON.parse(await readFile(saved, 'utf8')).settings).toMatchObject({ firstSeed })
+    expect(JSON.parse((await run(handIns, '--json', ...SHORT)).out).firstSeed).not.toBe(firstSeed)
+    const repeated = await run(handIns, '--json', '--seed-start', String(firstSeed), ...SHORT)
+    expect(JSON.parse(repeated.out).ranking).toEqual(ranking)
+
+    const named = await run(join(handIns, '*.js'), '--json', '--no-house', ...SHORT)
+    expect(JSON.parse(named.out).firstSeed).toBe(1)
+    expect(named.err).toContain('These are the practice seeds')
+  })
+
+  it('plays the starter on level 2, which a saved match keeps', async () => {
+    const folder = await folderWith({ 'my.js': readShipped('starter.js') })
+    const [script, saved] = [join(folder, 'my.js'), join(folder, 'match.json')]
+    const { level, ranking, replay } = JSON.parse(
+      (await run(script, '--level', '2', '--json', '--save', saved, ...SHORT)).out
+    )
+    const house = ranking.filter(({ kind }) => kind === 'house').map(({ name }) => name)
+    expect([level, house.sort()]).toEqual([
+      2,
+      houseAgentsOf(2)
+        .map(({ name }) => name)
+        .sort()
+    ])
+    expect(ranking.find(({ name }) => name === 'my')).toMatchObject({ memes: 3, failedTurns: 0, level: 2 })
+    expect(replay).toContain('--level 2')
+    expect((await run(saved)).out).toMatch(/on level 2\.[^]*The scores equal those in the file/)
+    await expect(run(saved, '--level', '1')).rejects.toThrow('is a match of level 2')
+  })
+
+  it('fills a practice field', async () => {
+    const script = join(await folderWith({ 'my.js': at(9, 9) }), 'my.js')
+    const { ranking, replay } = JSON.parse(
+      (await run(script, '--field', '30', '--json', '--seeds', '1', '--blocks', '8')).out
+    )
+    expect(new Set(ranking.map(({ name }) => name)).size).toBe(30)
+    expect(replay).toContain('--field 30')
+  })
+
+  it('shows each turn’s fuel, and warns of a script that is near the limit', { tags: 'slow' }, async () => {
+    const busy = (steps: number) =>
+      `function decide({ match }) { for (let i = 0; match.turn === 2 && i < ${steps}; i++); return {} }`
+    const script = join(await folderWith({ 'my.js': busy(200_000) }), 'my.js')
+    const { out, err } = await run(script, '--json', '--log', '--no-house', ...SHORT)
+    const { peakFuel } = JSON.parse(out).ranking[0]
+    const percent = `${(peakFuel / 10).toFixed(1)} %`
+    expect(err).toMatch(new RegExp(`^turns 1–3: +<?0\\.\\d % +${percent} +<?0\\.\\d %$`, 'm'))
+    expect(err).toContain(`\nmy used ${percent} of the fuel`)
+    await writeFile(script, busy(Math.round((200_000 * 850) / peakFuel)))
+    expect((await run(script, '--no-house', ...SHORT)).out).toMatch(/^Warning: my used [789]\d\.\d % of the fuel/m)
+  })
+
+  it('compares two versions in the same seats', { tags: 'slow' }, async () => {
+    const starter = readShipped('starter.js')
+    const lazy = 'const decide = () => ({})'
+    const folder = await folderWith({ 'my.js': starter, 'zz.js': `${starter}// Same`, 'lazy.js': lazy, 'bad.js': '(' })
+    const compare = (now: string, before: string) =>
+      run(join(folder, now), '--compare', join(folder, before), '--seeds', '10', '--blocks', '80')
+    expect((await compare('my.js', 'zz.js')).out).toContain('my scores the same as its previous version in every seed.')
+    expect((await compare('my.js', 'lazy.js')).out).toMatch(
+      /my is better than .* from 0\.5\d to .* \(\+0\.\d\d ± 0\.\d\d\)/
+    )
+    await expect(compare('my.js', 'bad.js')).rejects.toThrow(/--compare names cannot play\..*bad\.js.*SyntaxError/)
+  })
+
+  it('plays against a saved match, as a guest or in a namesake’s place', async () => {
+    const files = {
+      'in/ada.js': at(0, 0),
+      'in/bo.js': at(9, 9),
+      'in/cy.js': '(',
+      'ada.js': at(20, 20),
+      'di.js': at(5, 5)
+    }
+    const folder = await folderWith(files)
+    const saved = join(folder, 'match.json')
+    await run(join(folder, 'in'), '--save', saved, ...SHORT)
+    const recorded = JSON.parse(await readFile(saved, 'utf8'))
+    const against = async (name: string) => {
+      const { isOk, out, err } = await run(join(folder, name), saved, '--json', '--log')
+      const { ranking, firstSeed, comparisons } = JSON.parse(out)
+      expect([isOk, firstSeed]).toEqual([true, recorded.settings.firstSeed])
+      return { err, comparisons, names: ranking.map(({ name }) => name).sort() }
+    }
+    expect(await against('di.js')).toMatchObject({ names: ['ada', 'bo', 'cy', 'di'], comparisons: [] })
+    expect(await against('ada.js')).toMatchObject({
+      names: ['ada', 'bo', 'cy'],
+      comparisons: [{ name: 'ada', before: recorded.seeds[0].entries[0].score }],
+      err: expect.stringContaining('ada took the place of the entry with that name')
+    })
+    await writeFile(saved, JSON.stringify({ ...recorded, isRedacted: true }))
+    await expect(against('di.js')).rejects.toThrow('was saved without its entries’ code')
   })
 
   it('saves a match, plays it again from the file alone, and replaces no other file', async () => {
@@ -164,7 +264,7 @@ describe('quorumble try', () => {
     await shows(/my failed\. .*line 1: SyntaxError/)
     await writeFile(`${path}~`, at(16, 16))
     await rename(`${path}~`, path)
-    await shows(/my scores \d\.\d\d \(\+0\.(?!00)\d\d\)/)
+    await shows(/my went from \d\.\d\d to \d\.\d\d \(\+0\.(?!00)\d\d\), which chance could explain/)
   })
 
   it(
@@ -182,22 +282,4 @@ describe('quorumble try', () => {
       expect(out).toMatch(/Replay: quorumble try .* --family chaos --seeds 1 --seed-start 1 --blocks 5$/)
     }
   )
-})
-
-describe('the starter’s types', () => {
-  const starter = readShipped('starter.js')
-
-  it('name every scene and sticker', () => {
-    for (const name of Object.keys({ ...SCENES, ...STICKERS })) expect(starter).toContain(`'${name}'`)
-  })
-
-  it('let an editor find a misspelt field, and nothing else', { tags: 'slow' }, async () => {
-    const folder = await folderWith({ 'good.js': starter, 'bad.js': starter.replace('last.love', 'last.loves') })
-    const flags = ['--ignoreConfig', '--noEmit', '--allowJs', '--strict', '--target', 'esnext']
-    const args = ['node_modules/typescript/bin/tsc', ...flags, join(folder, 'good.js'), join(folder, 'bad.js')]
-    const { stdout } = await promisify(execFile)(process.execPath, args).catch((error: unknown) => error)
-    expect(stdout.trim().split('\n')).toEqual([
-      expect.stringMatching(/bad\.js.*'loves' does not exist on type 'Entry'/)
-    ])
-  })
 })

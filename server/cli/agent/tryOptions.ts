@@ -1,4 +1,6 @@
 /** The command line of `quorumble try`. */
+import { MATCH_LEVELS } from '#agent/script/tasteMap'
+import type { MatchLevel } from '#agent/script/tasteMap'
 import {
   DEFAULT_CONTEST,
   MAX_AGENT_FILE_BYTES,
@@ -18,10 +20,13 @@ import { LAYOUT_NAMES } from '../../submissions/layouts.ts'
 export const MAX_FIRST_SEED = 1_000_000_000
 
 const TRY_FLAGS = {
-  new: { value: '<file>', help: 'write a starter script, and play nothing' },
-  watch: { help: 'play again whenever a file is saved, and show how the scores have changed' },
-  log: { help: 'print what your script logged in the first seed' },
-  turn: { value: '<n>', help: 'print your script’s view, log and decision in this turn of the first seed' },
+  new: { value: '<file>', help: 'write a starter script and its types, and play nothing' },
+  watch: { help: 'play again whenever a file is saved, and compare with the previous version' },
+  compare: { value: '<file>', help: 'also play this earlier version of your agent, and say which is better' },
+  level: { value: '<n>', help: '1, or 2 for slow memes and allies that lend what they win (default: 1)' },
+  field: { value: '<n>', help: `add house agents until the match has this many entries, at most ${MAX_ENTRANTS}` },
+  log: { help: 'print what your script logged in the first seed, and its fuel in each turn' },
+  turn: { value: '<n>', help: 'print your script’s view, log, decision and fuel in this turn of the first seed' },
   entry: { value: '<name>', help: 'the entry that --log and --turn show, if there are several' },
   save: { value: '<file>', help: 'save the match, with its entries’ code, as a .json file' },
   house: { help: 'add the house agents to a folder’s entries; --no-house leaves them out for files' },
@@ -29,7 +34,7 @@ const TRY_FLAGS = {
   seeds: { value: '<n>', help: `number of games, at most ${MAX_SEEDS} (default: ${DEFAULT_MATCH.seeds})` },
   'seed-start': {
     value: '<n>',
-    help: `seed of the first game (default: ${DEFAULT_MATCH.firstSeed}; for a folder, one that follows from all its entries)`
+    help: `seed of the first game (default: ${DEFAULT_MATCH.firstSeed}; for a folder, drawn at random)`
   },
   blocks: {
     value: '<n>',
@@ -46,10 +51,13 @@ const TRY_FLAGS = {
 
 export const TRY_HELP = `Plays a match: agents place memes on a map of tastes, and a moving audience lends them its tickets.
 
-  quorumble try --new my.js      write a starter
-  quorumble try my.js --watch    play against the house agents on each save
-  quorumble try hand-ins         let a folder or a zip archive play against itself
-  quorumble try match.json       play a saved match again
+  quorumble try --new my.js               write a starter
+  quorumble try my.js --watch             play against the house agents on each save
+  quorumble try my.js --field 30          practise in a field as large as a class
+  quorumble try my.js --compare old.js    find out whether a change has helped
+  quorumble try hand-ins                  let a folder or a zip archive play against itself
+  quorumble try match.json                play a saved match again
+  quorumble try my.js match.json          play against the entries of a saved match
 
 An agent is a .toml file, a .js file, or one of each with the same name. The limits are ${MAX_ENTRANTS} agents and ${MAX_AGENT_FILE_BYTES / 1000} kB per file.
 The exit code is 1 if an agent could not play, or if its script failed in every turn. docs/guides/match.md has the rules.
@@ -65,7 +73,10 @@ export interface TryOptions extends Pick<Flags, 'new' | 'watch' | 'log' | 'entry
   paths: string[]
   isChaos: boolean
   /** Only those that the command line gives. */
-  settings: { firstSeed?: number; seeds?: number; blocks?: number }
+  settings: { firstSeed?: number; seeds?: number; blocks?: number; level?: MatchLevel }
+  /** The number of entries, including the house agents that fill it. */
+  field: number | undefined
+  compare: string | undefined
   turn: number | undefined
   format: OutputFormat
 }
@@ -73,7 +84,7 @@ export interface TryOptions extends Pick<Flags, 'new' | 'watch' | 'log' | 'entry
 const CONFLICTS: readonly (readonly [keyof Flags, ...(keyof Flags)[]])[] = [
   ['json', 'csv', 'watch'],
   ['csv', 'watch'],
-  ['family', 'watch', 'log', 'turn', 'entry', 'save', 'house']
+  ['family', 'watch', 'log', 'turn', 'entry', 'save', 'house', 'level', 'field', 'compare']
 ]
 
 /**
@@ -90,17 +101,29 @@ export function readTryOptions(args: readonly string[]): TryOptions | null {
   }
   if (flags.family !== undefined && flags.family !== 'chaos')
     throw new StartError(`--family is "${flags.family}". Give chaos, or leave it out to play the match.`)
+  if (flags.field !== undefined && flags.house === false)
+    throw new StartError('Give either --field or --no-house, not both.')
   if (flags.watch && positionals.length === 0)
     throw new StartError('--watch needs a file to watch. Write one with: quorumble try --new my.js')
 
   const firstSeed = readCount('seed-start', flags['seed-start'], MAX_FIRST_SEED)
   const seeds = readCount('seeds', flags.seeds, MAX_SEEDS)
   const blocks = readCount('blocks', flags.blocks, MAX_CONTEST_BLOCKS)
+  const level = MATCH_LEVELS.find(each => String(each) === flags.level)
+  if (flags.level !== undefined && level === undefined)
+    throw new StartError(`--level is "${flags.level}". Give ${MATCH_LEVELS.join(' or ')}.`)
   return {
     ...flags,
     paths: positionals.map(path => expandHome(path)),
     isChaos: flags.family !== undefined,
-    settings: { ...(firstSeed && { firstSeed }), ...(seeds && { seeds }), ...(blocks && { blocks }) },
+    settings: {
+      ...(firstSeed && { firstSeed }),
+      ...(seeds && { seeds }),
+      ...(blocks && { blocks }),
+      ...(level && { level })
+    },
+    field: readCount('field', flags.field, MAX_ENTRANTS),
+    compare: flags.compare === undefined ? undefined : expandHome(flags.compare),
     turn: readCount('turn', flags.turn, turnsIn(blocks ?? DEFAULT_MATCH.blocks)),
     format: flags.json ? 'json' : flags.csv ? 'csv' : 'text'
   }

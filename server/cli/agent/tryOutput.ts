@@ -20,6 +20,8 @@ const KIND_LABELS: Partial<Record<Entrant['kind'], string>> = { preset: 'preset'
 export const labelOf = ({ kind, name }: Entrant): string =>
   KIND_LABELS[kind] ? `${name} (${KIND_LABELS[kind]})` : name
 
+export const formatFuel = (permille: number): string => (permille === 0 ? '<0.1 %' : `${(permille / 10).toFixed(1)} %`)
+
 /** Notes stay out of the standard output if a program reads that. */
 export const notePrinter = (format: OutputFormat): typeof printLine => (format === 'text' ? printLine : printError)
 
@@ -30,9 +32,9 @@ export function tableLines(header: readonly string[], rows: readonly (readonly s
   return all.map(row => row.map((cell, i) => (i === row.length - 1 ? cell : cell.padStart(widths[i]!))).join('   '))
 }
 
-export const noiseNote = (seeds: number): string =>
+export const noiseNote = (seeds: number, aboutTies: string): string =>
   seeds >= MIN_SEEDS_FOR_MARGIN
-    ? '± gives the 95 % confidence interval. ~ marks a tie: the lead over the next agent is within the noise.'
+    ? `± gives the 95 % confidence interval. ${aboutTies}`
     : `With fewer than ${MIN_SEEDS_FOR_MARGIN} seeds, any difference may be chance.`
 
 export const refusalLine = (entrant: Entrant, problem = entrant.problem!): string =>

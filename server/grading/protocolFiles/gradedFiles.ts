@@ -2,6 +2,7 @@
 import { sharedFolder } from '#shared/contest/contestEntrants'
 import { attemptToGrade, mayHoldCode } from '../../submissions/attempts.ts'
 import type { Attempt, OwnFile } from '../../submissions/attempts.ts'
+import { likeliest } from '../../submissions/likeliest.ts'
 import { RANK, readCandidates, USUAL_NAME } from './candidates.ts'
 import type { Candidate } from './candidates.ts'
 import { matcherOf } from './filePattern.ts'
@@ -118,16 +119,6 @@ function bySubfolder(ranked: Candidate[]): Candidate[][] {
   const owners = [...new Set(ranked.map(ownerOf))]
   if (owners.filter(owner => owner !== null).length < 2) return [ranked]
   return owners.map(owner => ranked.filter(candidate => ownerOf(candidate) === owner))
-}
-
-const likeliest = (candidates: Candidate[]): Candidate =>
-  candidates.reduce((best, candidate) => (isLikelier(candidate, best) ? candidate : best))
-
-function isLikelier(a: Candidate, b: Candidate): boolean {
-  if (a.rank !== b.rank) return a.rank < b.rank
-  if (a.parts.length !== b.parts.length) return a.parts.length < b.parts.length
-  // Platforms number a student's uploads in order, so the last name is the newest.
-  return a.path.localeCompare(b.path, 'en', { numeric: true }) > 0
 }
 
 function describeMissing(files: OwnFile[], pattern?: string): string {

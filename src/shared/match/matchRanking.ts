@@ -21,6 +21,8 @@ export interface MatchStanding {
    * entry, and with too few seeds, when the order is only that of the scores.
    */
   readonly clearLead: boolean | null
+  /** The most fuel that its script used in one turn, in permille, or null if the results do not say. */
+  readonly peakFuel: number | null
   /** One result for each seed. */
   readonly results: readonly EntryResult[]
   /** The first error of its script. */
@@ -45,7 +47,9 @@ export function rankMatch({ entrants, seeds }: MatchResults): MatchStanding[] {
   const rows = entrants.map((entrant, index) => {
     const results = seeds.map(({ entries }) => entries[index]!)
     const problem = results.find(result => result.problem !== null)?.problem ?? null
-    return { entrant, index, results, problem, score: estimate(results.map(({ score }) => score)) }
+    const peaks = results.flatMap(({ peakFuel }) => peakFuel ?? [])
+    const peakFuel = peaks.length === 0 ? null : Math.max(...peaks)
+    return { entrant, index, results, problem, peakFuel, score: estimate(results.map(({ score }) => score)) }
   })
   rows.sort((a, b) => gapBetween(b, a) || compareText(a.entrant.name, b.entrant.name) || a.index - b.index)
   const ranks = placesOf(rows.map(({ results }) => results.map(({ score }) => score)))
@@ -97,7 +101,10 @@ export function matchRecords(results: MatchResults) {
       blocksWon: meanOf('blocksWon'),
       memes: meanOf('memes'),
       failedTurns: meanOf('failedTurns'),
-      problem: standing === null ? describeProblem(entrant, entrant.problem!) : describeFailure(standing)
+      problem: standing === null ? describeProblem(entrant, entrant.problem!) : describeFailure(standing),
+      peakFuel: standing?.peakFuel ?? null,
+      firstSeed: results.settings.firstSeed,
+      level: results.settings.level ?? 1
     }
   }
   return [
