@@ -68,6 +68,7 @@ async function expectMatch({ call, secret }, entries) {
   }
   expect(await ask({ kind: 'list' })).toMatchObject({
     rounds: 1,
+    level: 1,
     entries: entries.map(({ entry, author, label }) => ({ entry, student: author.key, label }))
   })
   expect(await ask({ kind: 'programs', entries: [1, 2] })).toEqual(

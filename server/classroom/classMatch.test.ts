@@ -163,6 +163,24 @@ it('continues through restarts, and keeps the places of a past class but not its
   expect(textOfFolder(room.data)).not.toMatch(/code of|part 1/)
 })
 
+it('keeps the teacher’s level through rounds and restarts, and has the entries tried on it', async () => {
+  const { room, ada } = await openMatch()
+  const tried = (level: number) => asTeacher(room, { kind: 'tried', level, trials: [{ entry: 1, problem: null }] })
+  await tried(1)
+  expect(await ada.send()).toMatchObject({ board: { match: { level: 1 } }, ownEntry: { isTried: true } })
+  await room.teach({ kind: 'match', step: 'open', level: 2 })
+  await tried(1)
+  expect(await ada.send()).toMatchObject({ board: { match: { level: 2 } }, ownEntry: { isTried: false } })
+  await tried(2)
+  const draw = await close(room)
+  expect(JSON.stringify([await ada.send(), await room.call('class?wall')])).not.toContain(String(draw.firstSeed))
+  await publish(room, draw)
+  await step(room, 'open')
+  await room.stop()
+  const next = await serveClass(room.data)
+  expect(await asTeacher(next, { kind: 'list' })).toMatchObject({ level: 2, entries: [{ problem: null }, {}] })
+})
+
 it('does not take the stored match of another class, and names a damaged one', async () => {
   const { room } = await openMatch()
   await room.stop()

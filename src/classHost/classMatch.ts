@@ -4,12 +4,13 @@
  */
 import { MAX_SCRIPT_LENGTH } from '#agent/config/config'
 import { MAX_TOML_LENGTH } from '#agent/config/toml'
-import { HOUSE_AGENTS } from '#agent/config/presets'
+import type { MatchLevel } from '#agent/script/tasteMap'
 import type { EntryList, EntryPrograms, HandIn, MatchRequest, ReadableRound } from '#shared/classroom/classMatch'
 import type { MatchPlace, MatchView, OwnEntry, TeacherCommand } from '#shared/classroom/classroom'
 import type { NameOf } from '#shared/classroom/typedNames'
 import { MAX_ENTRANTS } from '#shared/contest/contest'
 import type { Hex } from '#shared/hex'
+import { houseAgentsOf } from '#shared/match/houseAgents'
 import { fail, ok } from '#core/result'
 import type { Result } from '#core/result'
 import type { Roster } from './roster.ts'
@@ -23,6 +24,7 @@ const MAX_ROUNDS = 30
 const NO_MATCH: SavedClassMatch = {
   phase: 'open',
   isShown: false,
+  level: 1,
   lastEntry: 0,
   entries: [],
   draw: null,
@@ -58,10 +60,11 @@ export class ClassMatch {
 
   get view(): MatchView | undefined {
     if (this.#state === NO_MATCH) return undefined
-    const { phase, isShown, rounds, draw } = this.#state
+    const { phase, isShown, level, rounds, draw } = this.#state
     return {
       phase,
       isShown,
+      level,
       round: rounds.length + Number(phase === 'open' || phase === 'playing'),
       entries: (draw?.field ?? this.#entries).length,
       percent: this.#percent,
@@ -101,7 +104,7 @@ export class ClassMatch {
     switch (command.step) {
       case 'open':
         return rounds.length < MAX_ROUNDS
-          ? this.#change({ phase: 'open', isShown: true, draw: null })
+          ? this.#open(command.level)
           : fail('too-many-rounds', `a lesson can have ${MAX_ROUNDS} rounds, so start the next lesson for more`)
       case 'close':
         return phase === 'open' ? this.#close() : ok(null)
@@ -114,12 +117,19 @@ export class ClassMatch {
     }
   }
 
+  /** A script can fail on one level only, so a change of level has every entry tried again. */
+  #open(level: MatchLevel = this.#state.level): Result<null> {
+    const isSameLevel = level === this.#state.level
+    const entries = this.#state.entries.map(entry => (isSameLevel ? entry : { ...entry, problem: undefined }))
+    return this.#change({ phase: 'open', isShown: true, draw: null, level, entries })
+  }
+
   #close(): Result<null> {
     const entries = this.#entries
     if (entries.length === 0) return fail('no-entries', 'nobody has handed in, so wait for an entry or add a file')
     // Students who are brought back can take the match past its limit.
     if (entries.length > MAX_ENTRANTS) return FULL
-    const taken = new Set<string>(HOUSE_AGENTS)
+    const taken = new Set(houseAgentsOf(this.#state.level).map(({ name }) => name))
     const field = entries.map(({ entry, author }) => {
       const wanted = 'file' in author ? author.file : this.roster.publicNameOf(this.#studentOf({ author })!)
       let name = wanted
@@ -172,7 +182,8 @@ export class ClassMatch {
         'file' in author ? author.file : (this.roster.typedNameOf(student!) ?? this.roster.publicNameOf(student!))
       return { entry, student, name, label, problem }
     })
-    return { entries, draw: this.#state.draw, rounds: this.#state.rounds.length }
+    const { level, draw, rounds } = this.#state
+    return { entries, level, draw, rounds: rounds.length }
   }
 
   /** For the teacher alone. */
@@ -180,7 +191,8 @@ export class ClassMatch {
     return this.#state.entries.flatMap(({ entry, program }) => (wanted.includes(entry) ? { entry, program } : []))
   }
 
-  recordTrials({ trials }: Request<'tried'>): Result<null> {
+  recordTrials({ level, trials }: Request<'tried'>): Result<null> {
+    if (level !== this.#state.level) return ok(null)
     const problems = new Map(trials.map(({ entry, problem }) => [entry, problem]))
     const entries = this.#state.entries.map(each =>
       problems.has(each.entry) ? { ...each, problem: problems.get(each.entry) } : each

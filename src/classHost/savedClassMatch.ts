@@ -1,6 +1,6 @@
 /** The part of a class's match that survives a restart of its host. It has no typed name. */
 import * as v from 'valibot'
-import { Draw, HandIn, RankedName, RoundResults } from '#shared/classroom/classMatch'
+import { Draw, HandIn, Level, RankedName, RoundResults } from '#shared/classroom/classMatch'
 import { Integer } from '#shared/parse'
 
 /** The key that handed an entry in, or the name of a file that the teacher added. */
@@ -17,6 +17,7 @@ export type SavedEntry = v.InferOutput<typeof SavedEntry>
 export const SavedClassMatch = v.object({
   phase: v.picklist(['open', 'playing', 'replay', 'podium']),
   isShown: v.boolean(),
+  level: Level,
   lastEntry: Integer,
   /** Oldest first. */
   entries: v.array(SavedEntry),

@@ -30,7 +30,7 @@ const BROWSER_KEYS = words(`
   agentDraft agents appStores awaitedTransactions chaosRoom class class.blocksAtEnd class.claim class.code
   class.halves class.name class.named class.offer
   displayName extraNodes goals guide heldBack hidden-memes keepsNoLink labDrafts
-  lessonPlaces lessons levels meme-draft practice protocolDraft. receipts rooms settings testnet work.`)
+  lessonPlaces lessons levels match meme-draft practice protocolDraft. receipts rooms settings testnet work.`)
 const BROWSER_KEY_PREFIXES = words('quorumble.class. quorumble.questions. quorumble.rooms. quorumble/library/')
 const DATABASES = ["DATABASE = 'quorumble'", "'quorumble-channels'", '`quorumble/${networkId.', '`quorumble-outbox/${']
 const OTHER_OBJECT_STORES = words('settings networks leases runs channels entries heads')

@@ -14,6 +14,7 @@ const SHARED_KEYS = [
   'lessonPlaces',
   'lessons',
   'levels',
+  'match',
   'protocolDraft',
   // A testnet belongs to the browser. Its bots and nodes are listed by network, as those of a room are.
   'chaosRoom',

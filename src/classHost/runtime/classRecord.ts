@@ -11,7 +11,7 @@ import type { SavedClassMatch } from '../savedClassMatch.ts'
 /** The versions that are written. CONTRIBUTING lists the earlier ones. */
 const CLASS_VERSION = 3
 const RESULTS_VERSION = 2
-export const MATCH_VERSION = 1
+export const MATCH_VERSION = 2
 
 const ClassRecord = v.pipe(
   v.object({

@@ -8,7 +8,7 @@ import type { ClassRecord } from './classRecord.ts'
 
 /** `startedAt` names the class, in case a crash has left the match of an earlier one. */
 const MatchRecord = v.object({
-  version: v.literal(MATCH_VERSION),
+  version: v.picklist([1, MATCH_VERSION]),
   startedAt: Finite,
   match: v.nullable(SavedClassMatch)
 })

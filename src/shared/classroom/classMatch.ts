@@ -3,11 +3,15 @@
  * plays the match. An entry plays under a name that anyone may see, so no script learns a typed name.
  */
 import * as v from 'valibot'
+import { MATCH_LEVELS } from '#agent/script/tasteMap'
 import { Finite, Integer, RequestId } from '../parse.ts'
 
 /** The most characters of a name, a file's path or a trial's error that the host keeps. */
 export const MAX_ENTRY_TEXT_LENGTH = 500
 const ShortText = v.pipe(v.string(), v.maxLength(MAX_ENTRY_TEXT_LENGTH, 'is too long'))
+
+/** Where it is left out, as in the stored match of 0.10.0, the level is 1. */
+export const Level = v.optional(v.picklist(MATCH_LEVELS), 1)
 
 /** `label` says what was handed in, such as a preset's or a file's name. */
 export const HandIn = v.object({
@@ -35,7 +39,11 @@ export const MatchRequest = v.variant('kind', [
   v.object({ kind: v.literal('add'), name: ShortText, ...HandIn.entries }),
   v.object({ kind: v.literal('list') }),
   v.object({ kind: v.literal('programs'), entries: v.array(Integer) }),
-  v.object({ kind: v.literal('tried'), trials: v.array(v.object({ entry: Integer, problem: v.nullable(ShortText) })) }),
+  v.object({
+    kind: v.literal('tried'),
+    level: Level,
+    trials: v.array(v.object({ entry: Integer, problem: v.nullable(ShortText) }))
+  }),
   // `firstSeed` tells this closing of the entries from an earlier one.
   v.object({ kind: v.literal('progress'), firstSeed: Integer, percent: Integer }),
   v.object({ kind: v.literal('publish'), firstSeed: Integer, ranking: v.array(RankedName), results: RoundResults }),
@@ -67,6 +75,7 @@ export const EntryList = v.object({
       problem: v.optional(v.nullable(v.string()))
     })
   ),
+  level: Level,
   /** Set while a round waits for its results. */
   draw: v.nullable(Draw),
   /** The number of rounds that have results. */

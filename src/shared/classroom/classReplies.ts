@@ -222,6 +222,7 @@ const App = objectOf<Omit<ShownApp, 'replaces'>>({
 const Match = objectOf<Class.MatchView>({
   phase: oneOf<Class.MatchView['phase']>({ open: true, playing: true, replay: true, podium: true }),
   isShown: v.boolean(),
+  level: v.optional(v.picklist([1, 2])),
   round: Finite,
   entries: Finite,
   percent: Finite,

@@ -169,7 +169,11 @@ const TeacherCommand = v.variant('kind', [
   // Chooses one of the server's addresses for the class. Null leaves the choice to the server.
   command('address', { address: v.nullable(v.string()) }),
   // `open` also starts a further round, or gives up one that is being played. `close` draws the seeds.
-  command('match', { step: v.picklist(['open', 'close', 'replay', 'podium', 'hide']) }),
+  // `level` counts only with `open`, and stays as it is if omitted.
+  command('match', {
+    step: v.picklist(['open', 'close', 'replay', 'podium', 'hide']),
+    level: v.optional(v.picklist([1, 2]))
+  }),
   // Takes an entry out of the match.
   command('withdraw', { entry: Integer }),
   // Starts the group's next lesson, once this one has ended.

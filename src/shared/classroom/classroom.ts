@@ -307,6 +307,8 @@ export interface MatchView {
   phase: 'open' | 'playing' | 'replay' | 'podium'
   /** False once the teacher has taken the match off the screens. */
   isShown: boolean
+  /** The level of this round. A class that 0.10.0 saved has none, and played level 1. */
+  level?: 1 | 2
   /** Counts from 1. */
   round: number
   entries: number

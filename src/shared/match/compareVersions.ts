@@ -41,7 +41,7 @@ export function compareVersions(earlier: MatchResults, later: MatchResults, inde
 
 function haveSameConditions(one: MatchResults, other: MatchResults, index: number): boolean {
   const conditionsOf = ({ settings, entrants }: MatchResults): string => {
-    const rivals = entrants.map(({ kind, name }, each) => (each === index ? null : [kind, name]))
+    const rivals = entrants.map(({ kind, name, program }, each) => (each === index ? null : [kind, name, program]))
     return JSON.stringify([settings.level ?? 1, settings.blocks, rivals])
   }
   return conditionsOf(one) === conditionsOf(other)

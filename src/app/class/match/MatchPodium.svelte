@@ -1,52 +1,76 @@
 <script lang="ts">
-  import type { Entrant } from '#shared/contest/contest'
   import type { MatchResults } from '#shared/match/match'
-  import { formatScore, rankMatch } from '#shared/match/matchRanking'
+  import { rankMatch, type MatchStanding } from '#shared/match/matchRanking'
   import { matchText } from '#app/i18n/agent/match'
   import { classMatchText } from '#app/i18n/class/classMatch'
-  import type { Avatar as Look } from '#app/session/avatars/avatars'
+  import { colouringOf, looksOf } from '#app/room/match/entryLooks'
+  import EntryName from '#app/room/match/EntryName.svelte'
+  import MatchOutcome from '#app/room/match/MatchOutcome.svelte'
+  import { scoreIn, tableOfStandings } from '#app/room/match/turnFacts'
+  import type { Avatar as Shape } from '#app/session/avatars/avatars'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import FittedName from '../projector/FittedName.svelte'
+  import { podiumOf } from './podiumOf.ts'
 
-  /** The first three of a round on their steps, beside the next few. Equal ranks have steps of equal height. */
-  let { results, avatars, round }: { results: MatchResults; avatars: readonly Look[]; round: number } = $props()
+  /** The first three places of a round on their steps, beside the next few entries. */
+  let { results, shapes, round }: { results: MatchResults; shapes: Shape[]; round: number } = $props()
   const text = classMatchText.projector
-  /** The number of entries on the steps, and of all that are named. */
-  const STEPS = 3
-  const NAMED = 10
-  const nameOf = (entrant: Entrant): string =>
-    entrant.kind === 'house' ? text.house(matchText.nameOf(entrant)) : matchText.nameOf(entrant)
+  /** A step with more entries lists them in small type. */
+  const MAX_PORTRAITS = 3
   const standings = $derived(rankMatch(results))
+  const table = $derived(tableOfStandings(standings))
+  const looks = $derived(looksOf(results.entrants, colouringOf([table.scores], null), shapes))
+  const { steps, beside } = $derived(podiumOf(standings))
 </script>
+
+{#snippet line({ index }: MatchStanding)}
+  <Avatar known={looks[index]!} size="1.4em" eyes="open" />
+  <span class="label"><EntryName look={looks[index]!} /></span>
+  <strong>{scoreIn(table, index)}</strong>
+{/snippet}
 
 <header>
   <h1 tabindex="-1">{text.podium(round)}</h1>
-  <p class="muted">
-    {text.mean(standings.length, results.seeds.length)}
-    {#if standings[0]?.clearLead === false}{text.close}{/if}
-  </p>
+  <div class="outcome"><MatchOutcome {results} /></div>
 </header>
-<div class="podium">
+<div class={['podium', { alone: beside.length === 0 }]}>
   <ol class="steps">
-    {#each standings.slice(0, STEPS) as { entrant, index, rank, score } (index)}
-      <li class={{ winner: rank === 1 }} style:--rank={rank}>
-        <Avatar known={avatars[index]!} size="6em" eyes="open" />
-        <div class="name"><FittedName name={nameOf(entrant)} /></div>
-        <div class="step"><strong>{rank}</strong> <span>{formatScore(score.mean)}</span></div>
+    {#each steps as { rank, named, unnamed } (rank)}
+      {const isList = $derived(named.length > MAX_PORTRAITS)}
+      <li class={{ winner: rank === 1 }} style:--rank={rank} style:flex-grow={Math.min(named.length, MAX_PORTRAITS)}>
+        <ul class={isList ? 'crowd' : 'portraits'}>
+          {#each named as standing (standing.index)}
+            {const look = $derived(looks[standing.index]!)}
+            <li>
+              {#if isList}
+                {@render line(standing)}
+              {:else}
+                <Avatar known={look} size="6em" eyes="open" />
+                <div class="name"><FittedName name={matchText.marked(look)} /></div>
+                <span class="score">{scoreIn(table, standing.index)}</span>
+              {/if}
+            </li>
+          {/each}
+          {#if unnamed > 0}<li class="muted">{text.unnamed(unnamed)}</li>{/if}
+        </ul>
+        <strong class="step">{rank}</strong>
       </li>
     {/each}
   </ol>
-  <ol class="others">
-    {#each standings.slice(STEPS, NAMED) as { entrant, index, rank, score } (index)}
-      <li>
-        <span class="muted">{rank}</span>
-        <Avatar known={avatars[index]!} size="1.4em" eyes="open" />
-        <bdi class="truncate">{nameOf(entrant)}</bdi>
-        <strong>{formatScore(score.mean)}</strong>
-      </li>
-    {/each}
-  </ol>
-  <p class="lesson">{text.lesson}</p>
+  {#if beside.length > 0}
+    <ol class="others">
+      {#each beside as standing (standing.index)}
+        <li><span class="muted rank">{standing.rank}</span>{@render line(standing)}</li>
+      {/each}
+    </ol>
+  {/if}
+  <footer>
+    <p class="muted">
+      {text.mean(standings.length, results.seeds.length)}
+      {#if standings.some(({ isShared }) => isShared)}{text.shared}{/if}
+    </p>
+    <p class="lesson">{text.lesson}</p>
+  </footer>
 </div>
 
 <style>
@@ -54,73 +78,106 @@
     font-size: 2.7em;
     line-height: 1.1;
   }
-  p {
-    max-width: none;
+  .outcome {
     font-size: 1.5em;
-    line-height: 1.25;
+  }
+  p,
+  .outcome :global(p) {
+    max-width: none;
   }
   .podium {
     display: grid;
     grid-template: 1fr auto / minmax(0, 2fr) minmax(0, 1fr);
     align-items: end;
-    gap: 1.5em 3em;
+    gap: 1em 3em;
     font-variant-numeric: tabular-nums;
   }
+  .alone {
+    grid-template-columns: minmax(0, 1fr);
+  }
   .steps {
-    display: grid;
-    grid-template-columns: repeat(3, minmax(0, 1fr));
+    display: flex;
     align-items: end;
     gap: 0.6em;
   }
-  .steps li {
+  .steps > li {
+    display: grid;
+    flex-basis: 0;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.6em;
+    min-width: 0;
+  }
+  .steps > li:nth-child(2) {
+    order: -1;
+  }
+  .portraits {
+    display: grid;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+    gap: 0.6em;
+  }
+  .portraits li {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     justify-items: center;
-    gap: 0.6em;
-  }
-  .steps li:nth-child(2) {
-    order: -1;
   }
   .name {
     width: 100%;
     font-size: 2.2em;
     text-align: center;
   }
-  .step {
+  .score {
+    font-size: 2em;
+    line-height: 1.2;
+  }
+  .crowd {
     display: grid;
-    place-content: center;
-    width: 100%;
-    height: calc(23em - 4.5em * var(--rank));
+    grid-template-columns: repeat(auto-fit, minmax(11em, 1fr));
+    gap: 0 1.2em;
+    font-size: 1.15em;
+    line-height: 1.35;
+  }
+  .step {
+    height: calc(3.4em - 0.7em * var(--rank));
+    align-content: center;
     border: 2px solid var(--edge);
-    border-radius: 0.8em 0.8em 0 0;
+    border-radius: 0.2em 0.2em 0 0;
     background: var(--raised);
-    line-height: 1.1;
+    font-size: 4.4em;
+    line-height: 1;
     text-align: center;
   }
   .winner .step {
     border-color: var(--accent);
     background: var(--accent-soft);
   }
-  .step strong {
-    font-size: 4.4em;
+  :is(.others, .crowd) li,
+  .label {
+    display: flex;
+    align-items: center;
+    gap: 0.4em;
+    min-width: 0;
   }
-  .step span {
-    font-size: 2em;
+  .label {
+    flex: 1;
+  }
+  .rank {
+    min-width: 1.2em;
   }
   .others li {
-    display: grid;
-    grid-template-columns: 1.3em auto minmax(0, 1fr) auto;
-    align-items: center;
-    gap: 0.5em;
     padding-block: 0.3em;
     border-top: 1px solid var(--line);
     font-size: 1.6em;
   }
-  .lesson {
+  footer {
     grid-column: 1 / -1;
-    font-size: 2em;
-    font-weight: 700;
+    font-size: 1.2em;
+    line-height: 1.25;
     text-align: center;
+  }
+  .lesson {
+    font-size: 1.7em;
+    font-weight: 700;
   }
   @media (max-width: 719px) {
     .podium {

@@ -3,6 +3,7 @@
   import type { ClassBoard, MatchView } from '#shared/classroom/classroom'
   import type { ClassInvitation } from '#shared/classroom/group'
   import { classMatchText } from '#app/i18n/class/classMatch'
+  import MatchRules from '#app/room/match/MatchRules.svelte'
   import JoinInstructions from '../projector/JoinInstructions.svelte'
   import ProjectedRound from './ProjectedRound.svelte'
 
@@ -25,14 +26,12 @@
     <header>
       <div>
         <h1 tabindex="-1">{text.invite}</h1>
-        <p class="muted">{classMatchText.round(match.round)}. {text.how}</p>
+        <p class="muted">{classMatchText.round(match.round, match.level)}. {text.how}</p>
       </div>
       <JoinInstructions {advertised} {invitation} isLost={notice !== null} size="roomy" />
     </header>
     <div class="middle">
-      <ol>
-        {#each text.rules as rule (rule)}<li>{rule}</li>{/each}
-      </ol>
+      <div class="rules"><MatchRules level={match.level ?? 1} /></div>
       <p class="count" role="status">{classMatchText.handedIn(match.entries)}</p>
     </div>
   {:else if match.phase === 'playing'}
@@ -84,13 +83,9 @@
     align-content: center;
     gap: 2em;
   }
-  ol {
-    display: grid;
-    gap: 0.5em;
-    padding-left: 1.4em;
-    font-size: 2em;
-    line-height: 1.25;
-    list-style: decimal;
+  .rules {
+    font-size: 1.9em;
+    --gap-2: 0.4em;
   }
   .count {
     max-width: none;

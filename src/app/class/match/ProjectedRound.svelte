@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { ClassBoard, MatchView } from '#shared/classroom/classroom'
-  import { matchText } from '#app/i18n/agent/match'
   import { classMatchText } from '#app/i18n/class/classMatch'
   import MatchViewer from '#app/room/match/MatchViewer.svelte'
   import { LatestRound } from './latestRound.svelte.ts'
@@ -23,15 +22,15 @@
   <h1 tabindex="-1">{classMatchText.round(match.round)}</h1>
   <p role="status">{latest.failure || classMatchText.loading}</p>
 {:else if showsPodium || replay === undefined}
-  <MatchPodium results={latest.named} avatars={latest.avatars} round={match.round} />
+  <MatchPodium results={latest.named} shapes={latest.shapes} round={match.round} />
 {:else}
   <header>
     <h1 tabindex="-1">{classMatchText.round(match.round)}</h1>
     <p>{text.covers(latest.named.seeds.length)}</p>
   </header>
   <MatchViewer
-    names={latest.named.entrants.map(matchText.nameOf)}
-    avatars={latest.avatars}
+    match={latest.named}
+    shapes={latest.shapes}
     {replay}
     autoplay
     projector

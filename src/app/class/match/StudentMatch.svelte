@@ -1,7 +1,9 @@
 <script lang="ts">
   import type { ClassBoard, MatchView } from '#shared/classroom/classroom'
   import { studentLink } from '#app/apps/studentLink'
+  import { matchText } from '#app/i18n/agent/match'
   import { classMatchText } from '#app/i18n/class/classMatch'
+  import MatchRules from '#app/room/match/MatchRules.svelte'
   import { useApp } from '#app/session/appContext'
   import FailedPart from '#app/ui/FailedPart.svelte'
   import type { StudentClient } from '../student/studentClient.svelte.ts'
@@ -14,6 +16,7 @@
   const { router } = useApp()
   const text = classMatchText.student
   const line = new MatchLine('student', () => studentLink.token())
+  const level = $derived(match.level ?? 1)
   const ranked = $derived(finishedRounds(match))
   /** A replay is large, so it stays with the round and the screen on which it was opened. */
   const place = $derived(`${ranked} ${router.route.screen}`)
@@ -21,9 +24,13 @@
   const isOpened = $derived(openedAt === place)
 </script>
 
-<h2>{classMatchText.round(match.round)}</h2>
+<h2>{classMatchText.round(match.round, match.level)}</h2>
 {#if match.phase === 'open'}
   <HandInForm {line} entry={client.ownEntry} onsent={() => client.sync()} />
+  <details>
+    <summary>{matchText.rulesOf(level)}</summary>
+    <MatchRules {level} />
+  </details>
 {:else if match.phase === 'playing'}
   <p role="status">{classMatchText.playing}</p>
   <progress aria-label={classMatchText.progress} max="100" value={match.percent}></progress>

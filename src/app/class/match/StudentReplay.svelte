@@ -2,8 +2,8 @@
   import { untrack } from 'svelte'
   import type { ClassBoard } from '#shared/classroom/classroom'
   import { describeFailure, formatScore, rankMatch } from '#shared/match/matchRanking'
-  import { matchText } from '#app/i18n/agent/match'
   import { classMatchText } from '#app/i18n/class/classMatch'
+  import MatchOutcome from '#app/room/match/MatchOutcome.svelte'
   import MatchViewer from '#app/room/match/MatchViewer.svelte'
   import { saveMatch } from '#app/room/match/saveMatch'
   import { LatestRound } from './latestRound.svelte.ts'
@@ -27,20 +27,16 @@
       <strong>
         {text.place(standing.rank, match.entrants.length, formatScore(standing.score.mean), latest.loaded.round)}
       </strong>
+      {#if standing.isShared}{text.shared}{/if}
     {:else}
       {text.absent}
     {/if}
   </p>
+  <MatchOutcome results={latest.named} reader={standing?.index} />
   {#if standing?.problem}<p class="error">{describeFailure(standing)}</p>{/if}
   {#if replay}
     <p class="small muted">{classMatchText.projector.covers(match.seeds.length)}</p>
-    <MatchViewer
-      names={latest.named.entrants.map(matchText.nameOf)}
-      avatars={latest.avatars}
-      {replay}
-      follow={standing?.index ?? null}
-      autoplay
-    />
+    <MatchViewer match={latest.named} shapes={latest.shapes} {replay} follow={standing?.index ?? null} autoplay />
   {/if}
   <p><button class="button" type="button" onclick={() => saveMatch(match)}>{text.save}</button></p>
 {:else if latest.failure === ''}

@@ -2,6 +2,7 @@
   import { onDestroy } from 'svelte'
   import type { MatchView, TeacherCommand } from '#shared/classroom/classroom'
   import { classMatchText } from '#app/i18n/class/classMatch'
+  import LevelChoice from '#app/room/match/LevelChoice.svelte'
   import type { ClassClient, SendCommand } from '../classClient.svelte.ts'
   import EntryTable from './EntryTable.svelte'
   import { MatchLine } from './matchLine.ts'
@@ -43,7 +44,7 @@
 </script>
 
 <p role="status">
-  <strong>{classMatchText.round(match.round)}.</strong>
+  <strong>{classMatchText.round(match.round, match.level)}.</strong>
   {#if match.phase === 'playing'}
     {classMatchText.playing} {text.keepOpen}
   {:else if !match.isShown}
@@ -72,6 +73,12 @@
   <div class="flow">
     <p class="error" role="alert">{referee.failure}</p>
     <button class="button" type="button" onclick={() => referee.retry()}>{classMatchText.retry}</button>
+  </div>
+{/if}
+{#if isOpen}
+  <div class="flow">
+    <LevelChoice level={match.level ?? 1} onchoose={level => sendCommand({ kind: 'match', step: 'open', level })} />
+    <p class="small muted">{text.levelTwoCaveat}</p>
   </div>
 {/if}
 {#if isOpen && referee.list}

@@ -5,6 +5,7 @@
   import { matchRecords } from '#shared/match/matchRanking'
   import { toCsv } from '#shared/text/csv'
   import { classMatchText } from '#app/i18n/class/classMatch'
+  import MatchOutcome from '#app/room/match/MatchOutcome.svelte'
   import MatchRanking from '#app/room/match/saved/MatchRanking.svelte'
   import { saveMatch } from '#app/room/match/saveMatch'
   import { saveFile } from '#app/ui/saveFile'
@@ -29,6 +30,7 @@
 {#if latest.loaded && latest.named}
   {const { match } = $derived(latest.loaded)}
   <h3>{text.ranking(latest.loaded.round)}</h3>
+  <MatchOutcome results={latest.named} />
   <div class="actions">
     <button class="button" type="button" onclick={downloadCsv}>{text.csv}</button>
     <button class="button" type="button" onclick={() => saveMatch(match)}>{text.save}</button>
@@ -36,7 +38,7 @@
   <p class="small muted">{text.names}</p>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="ranking" role="group" aria-label={text.ranking(latest.loaded.round)} tabindex="0">
-    <MatchRanking results={latest.named} avatars={latest.avatars} />
+    <MatchRanking results={latest.named} shapes={latest.shapes} />
   </div>
 {:else if latest.failure === ''}
   <p class="muted" role="status">{classMatchText.loading}</p>

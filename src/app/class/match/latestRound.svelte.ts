@@ -3,7 +3,7 @@ import { ReadableRound } from '#shared/classroom/classMatch'
 import type { Entrant } from '#shared/contest/contest'
 import type { MatchResults } from '#shared/match/match'
 import type { SavedMatch } from '#shared/match/matchFile'
-import { avatarsOf } from '#app/room/match/entryAvatars'
+import { shapesOf } from '#app/room/match/entryLooks'
 import { LOST } from './matchLine.ts'
 import type { MatchLine } from './matchLine.ts'
 import { joinResults } from './roundResults.ts'
@@ -19,7 +19,7 @@ export class LatestRound {
   #typedNames = $state.raw<ReadonlyMap<string, string>>(new Map())
 
   /** They follow from the names under which the entries played. */
-  readonly avatars = $derived(avatarsOf(this.loaded?.match.entrants ?? []))
+  readonly shapes = $derived(shapesOf(this.loaded?.match.entrants ?? []))
 
   /** The results under the names that this page shows. */
   readonly named = $derived.by((): MatchResults | null => {

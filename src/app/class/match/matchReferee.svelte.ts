@@ -3,16 +3,17 @@
  * entries are closed. It takes its tasks from the host, so it continues after a reload or a restart of the host.
  */
 import { TURN_BLOCKS } from '#agent/script/tasteMap'
+import type { MatchLevel } from '#agent/script/tasteMap'
 import { EntryList, EntryPrograms, MAX_ENTRY_TEXT_LENGTH } from '#shared/classroom/classMatch'
 import type { Draw, MatchRequest } from '#shared/classroom/classMatch'
 import type { ClassBoard } from '#shared/classroom/classroom'
 import type { ContestSettings, Entrant } from '#shared/contest/contest'
 import { describeProblem } from '#shared/contest/contestEntrants'
-import type { MatchResults } from '#shared/match/match'
+import type { MatchResults, MatchSettings } from '#shared/match/match'
 import { rankMatch } from '#shared/match/matchRanking'
 import { DEFAULT_MATCH } from '#shared/match/rules'
 import { matchText } from '#app/i18n/agent/match'
-import { fetchHouseField } from '#app/room/match/houseField'
+import { fetchHouseAgents } from '#app/room/match/houseField'
 import { MatchRun } from '#app/room/match/matchRun.svelte.js'
 import { LOST } from './matchLine.ts'
 import type { MatchLine } from './matchLine.ts'
@@ -69,11 +70,11 @@ export class MatchReferee {
     await this.#followRound()
     this.#isAsking = false
     if (!isListed || this.#isWorking || this.#isStopped || this.failure !== '') return
-    const { draw, entries } = this.list!
-    const untried = entries.filter(({ problem }) => problem === undefined)
+    const { draw, entries, level } = this.list!
+    const untried = entries.filter(({ problem }) => problem === undefined).map(({ entry }) => entry)
     if (draw === null && untried.length === 0) return
     this.#isWorking = true
-    await (draw === null ? this.#try(untried.map(({ entry }) => entry)) : this.#playRound(draw))
+    await (draw === null ? this.#try(untried, level) : this.#playRound(draw, level))
     this.#isWorking = false
     this.#listedAt = ''
   }
@@ -100,9 +101,12 @@ export class MatchReferee {
     if (percent > (this.#board().match?.percent ?? 0)) await this.#line.send({ kind: 'progress', firstSeed, percent })
   }
 
-  async #try(entries: readonly number[]): Promise<void> {
-    const entrants = await this.#entrantsOf(entries.map(entry => ({ entry, name: String(entry) })))
-    const results = entrants && (await this.#play(entrants, TRIAL))
+  async #try(entries: readonly number[], level: MatchLevel): Promise<void> {
+    const entrants = await this.#entrantsOf(
+      entries.map(entry => ({ entry, name: String(entry) })),
+      level
+    )
+    const results = entrants && (await this.#play(entrants, { ...TRIAL, level }))
     if (results === null) return
     const outcomes = [...rankMatch(results), ...results.refused.map(entrant => ({ entrant, problem: entrant.problem }))]
     const trials = outcomes
@@ -111,14 +115,14 @@ export class MatchReferee {
         entry: Number(entrant.name),
         problem: problem ? describeProblem(entrant, problem).slice(0, MAX_ENTRY_TEXT_LENGTH) : null
       }))
-    await this.#deliver({ kind: 'tried', trials })
+    await this.#deliver({ kind: 'tried', level, trials })
   }
 
-  async #playRound({ firstSeed, field }: Draw): Promise<void> {
+  async #playRound({ firstSeed, field }: Draw, level: MatchLevel): Promise<void> {
     if (this.#played?.firstSeed !== firstSeed) {
-      const entrants = await this.#entrantsOf(field)
+      const entrants = await this.#entrantsOf(field, level)
       if (entrants === null) return
-      const running = this.#play(entrants, { ...DEFAULT_MATCH, firstSeed })
+      const running = this.#play(entrants, { ...DEFAULT_MATCH, firstSeed, level })
       this.#playing = firstSeed
       const results = await running
       this.#playing = null
@@ -140,7 +144,7 @@ export class MatchReferee {
   }
 
   /** @returns the entries with any house agents, or null if they could not be fetched */
-  async #entrantsOf(field: Draw['field']): Promise<Entrant[] | null> {
+  async #entrantsOf(field: Draw['field'], level: MatchLevel): Promise<Entrant[] | null> {
     const reply = await this.#line.ask({ kind: 'programs', entries: field.map(({ entry }) => entry) }, EntryPrograms)
     if (!reply.ok) return null
     const entrants = field.flatMap(({ entry, name }): Entrant[] => {
@@ -149,14 +153,14 @@ export class MatchReferee {
     })
     if (entrants.length >= MIN_FIELD) return entrants
     try {
-      return [...entrants, ...(await fetchHouseField()).filter(({ kind }) => kind === 'house')]
+      return [...entrants, ...(await fetchHouseAgents(level))]
     } catch {
       this.failure = matchText.houseFailed
       return null
     }
   }
 
-  async #play(entrants: readonly Entrant[], settings: ContestSettings): Promise<MatchResults | null> {
+  async #play(entrants: readonly Entrant[], settings: MatchSettings): Promise<MatchResults | null> {
     for (let attempt = 1; attempt <= MAX_ATTEMPTS && !this.#isStopped; attempt++) {
       const results = await this.#run.start(entrants, settings)
       if (this.#run.failure === null) return results

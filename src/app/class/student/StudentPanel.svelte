@@ -5,6 +5,7 @@
   import { withoutFences } from '#shared/classroom/questionParts'
   import { headcountOf } from '#shared/classroom/hall'
   import { needsVolunteer } from '#shared/classroom/readiness'
+  import { levelProgress } from '#app/room/match/levelProgress.svelte.js'
   import { useApp } from '#app/session/appContext'
   import { classText } from '#app/i18n/class/classroom'
   import { hallText } from '#app/i18n/class/hall'
@@ -64,6 +65,10 @@
   const hasMatch = $derived(match !== null && !isVoteBelow)
   const isIdle = $derived(!isVoteBelow && !match && !leftApp && !needsName && !board?.isOver)
   const isSlim = $derived(!isVoteBelow && !match && !needsName && !mayHaveMoved && !board?.isOver && !isPenalised)
+
+  $effect(() => {
+    if (board?.match?.isShown) levelProgress.followClass(board.match.level ?? 1)
+  })
 
   const isPhone = new MediaQuery('(max-width: 719px), (max-height: 499px)')
   const isAtWork = $derived.by(() => {

@@ -16,6 +16,7 @@ export const savedMatchText = {
   covers: (seeds: number, replayed: number | undefined) =>
     `The ranking covers ${plural(seeds, 'seed')}.${replayed === undefined ? '' : ` The map shows seed ${replayed}.`} A score of 1.00 is an equal share of the blocks.`,
   columns: ['Rank', 'Entry', 'Score'],
+  shared: 'shared place',
   close: 'close to the next',
   notRanked: 'did not play',
   download: 'Download as CSV'

@@ -5,7 +5,7 @@ import { plural } from '../en.ts'
 const entries = (count: number): string => plural(count, 'entry', 'entries')
 
 export const classMatchText = {
-  round: (round: number) => `Match, round ${round}`,
+  round: (round: number, level = 1) => `Match, round ${round}${level === 2 ? ', with slow memes' : ''}`,
   handedIn: (count: number) => `${entries(count)} so far.`,
   playing: 'The entries are closed, and the match is being played.',
   progress: 'Progress of the match',
@@ -35,6 +35,7 @@ export const classMatchText = {
     hide: 'Hide the replay',
     place: (rank: number, of: number, score: string, round: number) =>
       `You are in place ${rank} of ${of} in round ${round}, with a score of ${score}.`,
+    shared: 'You share it, because chance could explain the difference.',
     absent: 'You had no entry in this round.',
     save: 'Save my replay'
   },
@@ -49,6 +50,7 @@ export const classMatchText = {
     show: 'Show the match again',
     open: (count: number) => `Students can hand in. ${entries(count)} so far.`,
     houseFills: (fewerThan: number) => `With fewer than ${fewerThan} entries, the house agents play too.`,
+    levelTwoCaveat: 'Level 2 suits practice and not grades, because friends can help each other.',
     keepOpen: 'This page plays the match, so keep it open.',
     ranked: 'The round has been played. The next round keeps these entries.',
     add: 'Add files…',
@@ -73,18 +75,13 @@ export const classMatchText = {
   projector: {
     invite: 'Hand in your agent',
     how: 'Send a script or just a preset from your own screen.',
-    rules: [
-      'In each of 25 turns, every agent places a meme on a map of tastes.',
-      'Crowds of listeners move across it, and lend their tickets to the nearest memes.',
-      'An ally lends you one more. Tickets are your chance to make a block.'
-    ],
     drawn: 'The seeds have been drawn',
     covers: (seeds: number) => `This is one seed. The ranking covers ${seeds}.`,
     podium: (round: number) => `The podium of round ${round}`,
     mean: (count: number, seeds: number) =>
       `${entries(count)}, ${plural(seeds, 'seed')}. A score of 1.00 is an equal share of the blocks.`,
-    house: (name: string) => `${name} (house)`,
-    close: 'The first two are so close that chance could explain the lead.',
+    shared: 'Rivals that chance could have swapped share a place.',
+    unnamed: (count: number) => `and ${count} more`,
     lesson: 'Popularity moves turns, never votes.'
   }
 }

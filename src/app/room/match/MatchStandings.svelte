@@ -1,55 +1,56 @@
 <script lang="ts">
   import { flip } from 'svelte/animate'
   import { prefersReducedMotion } from 'svelte/motion'
-  import { formatScore } from '#shared/match/matchRanking'
-  import type { Avatar as Look } from '#app/session/avatars/avatars'
+  import type { MatchLevel } from '#agent/script/tasteMap'
+  import type { MatchTurn } from '#shared/match/match'
   import { matchText } from '../../i18n/agent/match.ts'
   import Avatar from '../../ui/avatars/Avatar.svelte'
-  import { orderOf, rankOf } from './turnFacts.ts'
+  import type { EntryLook } from './entryLooks.ts'
+  import EntryName from './EntryName.svelte'
+  import { orderOf, scoreIn, type Table } from './turnFacts.ts'
 
-  /** The leaders of a match and the followed entry, each with its score. */
+  /** The entries that have a colour, each with its score. The list is thus the map's key. */
   let {
-    names,
-    avatars,
-    scores,
-    allies = [],
+    looks,
+    table,
+    level,
+    turn,
     follow = null,
-    rows = 8,
     onfollow
   }: {
-    names: readonly string[]
-    avatars: readonly Look[]
-    scores: readonly number[]
-    allies?: readonly (number | null)[]
+    looks: readonly EntryLook[]
+    table: Table
+    level: MatchLevel
+    /** The turn whose alliances are shown. */
+    turn: MatchTurn | undefined
     follow?: number | null
-    rows?: number
     /** Makes the rows buttons. Pressing the followed row passes null. */
     onfollow?: (entry: number | null) => void
   } = $props()
 
-  const shown = $derived.by(() => {
-    const leaders = orderOf(scores).slice(0, rows)
-    return follow !== null && rows < scores.length && !leaders.includes(follow) ? leaders.with(-1, follow) : leaders
-  })
+  const { scores, ranks } = $derived(table)
+  const shown = $derived(orderOf(scores).filter(entry => looks[entry]!.hasColour))
   const longestBar = $derived(Math.max(2, ...scores))
 </script>
 
 {#snippet row(entry: number)}
-  {const ally = $derived(allies[entry] ?? null)}
-  {const { deep, fill } = $derived(avatars[entry]!)}
-  <span class="rank">{rankOf(scores, entry)}</span>
-  <Avatar known={avatars[entry]!} size="1.5em" eyes="open" />
+  {const look = $derived(looks[entry]!)}
+  {const ally = $derived(looks[turn?.entries[entry]!.ally ?? -1])}
+  {const lent = $derived(level === 2 ? turn?.entries[entry]!.lent : undefined)}
+  <span class="rank">{ranks[entry]}</span>
+  <Avatar known={look} size="1.5em" eyes="open" />
   <span class="name">
-    <bdi class="truncate">{names[entry]}</bdi>
-    {#if ally !== null}
-      <span class="ally" role="img" aria-label={matchText.alliedWith(names[ally]!)}>
-        <Avatar known={avatars[ally]!} size="0.9em" />
+    <EntryName {look} />
+    {#if ally}
+      <span class="ally" role="img" aria-label={matchText.alliedWith(matchText.marked(ally), lent)}>
+        <Avatar known={ally} size="1.2em" />
+        {#if lent !== undefined}{matchText.tickets(lent)}{/if}
       </span>
     {/if}
   </span>
-  <strong>{formatScore(scores[entry]!)}</strong>
+  <strong>{scoreIn(table, entry)}</strong>
   <span class="track" style:--equal="{100 / longestBar}%">
-    <span style:scale="{scores[entry]! / longestBar} 1" style:--deep={deep} style:--fill={fill}></span>
+    <span style:scale="{scores[entry]! / longestBar} 1" style:--deep={look.deep} style:--fill={look.fill}></span>
   </span>
 {/snippet}
 
@@ -113,6 +114,8 @@
     display: flex;
     align-items: center;
     gap: 0.15em;
+    color: var(--muted);
+    font-size: 0.75em;
   }
   .ally::before {
     content: '';

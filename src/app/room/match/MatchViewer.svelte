@@ -1,23 +1,25 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { prefersReducedMotion } from 'svelte/motion'
-  import type { MatchReplay } from '#shared/match/match'
+  import type { MatchReplay, MatchResults } from '#shared/match/match'
+  import { meanSupportOf, supportOf } from '#shared/match/matchOutcome'
   import type { Avatar } from '#app/session/avatars/avatars'
   import { matchText } from '../../i18n/agent/match.ts'
+  import { colouringOf, looksOf, MAX_COLOURED } from './entryLooks.ts'
   import MatchMap from './map/MatchMap.svelte'
   import MatchLegend from './MatchLegend.svelte'
   import MatchLog from './MatchLog.svelte'
   import MatchStandings from './MatchStandings.svelte'
   import PlaybackControls from './PlaybackControls.svelte'
-  import { meanLoveOf, orderOf, scoresAfter, supportOf } from './turnFacts.ts'
+  import { orderOf, scoresAfter, tableOfScores, type Table } from './turnFacts.ts'
 
   /**
    * Replays one seed of a match: the map, the standings, and the log of the entry that is followed.
    * Set `--map-size` to the largest side of the map that fits the screen.
    */
   let {
-    names,
-    avatars,
+    match,
+    shapes,
     replay,
     follow = null,
     autoplay = false,
@@ -26,8 +28,9 @@
     onended,
     online
   }: {
-    names: readonly string[]
-    avatars: readonly Avatar[]
+    match: MatchResults
+    /** Needed only if the entrants have been renamed since they played. */
+    shapes?: Avatar[]
     replay: MatchReplay
     /** The entry that is followed until the user chooses another. */
     follow?: number | null
@@ -36,7 +39,7 @@
     /** Large text, and no log. */
     projector?: boolean
     /** The scores of the whole match, to show instead of this seed's. */
-    ranking?: { scores: readonly number[]; note: string }
+    ranking?: { table: Table; note: string }
     /** Called whenever playing reaches the end of the last turn. */
     onended?: () => void
     /** Receives the line of an error in the log of the entry `follow`. */
@@ -46,7 +49,6 @@
   /** A turn moves for the first of these times, and rests until the second. */
   const MOTION_MS = 1400
   const TURN_MS = 2000
-  const ROWS = 8
 
   // These stop a parent's update from restarting the replay unless the value has changed.
   const turns = $derived(replay.turns)
@@ -56,10 +58,16 @@
   let isPlaying = $derived(turns.length > 0 && untrack(() => autoplay && (projector || !prefersReducedMotion.current)))
 
   const turn = $derived(turns[position - 1]!)
+  const played = $derived(turns.slice(0, position))
+  const level = $derived(match.settings.level ?? 1)
+  const table = $derived(ranking?.table ?? tableOfScores(scoresAfter(turn)))
+  const colouring = $derived(colouringOf(ranking ? [table.scores] : played.map(scoresAfter), follow, followed))
+  const looks = $derived(looksOf(match.entrants, colouring, shapes))
+  const names = $derived(looks.map(matchText.marked))
   const log = $derived(replay.logs[followed ?? -1] ?? [])
   const lead = $derived.by(() => {
-    const leader = orderOf(ranking?.scores ?? scoresAfter(turn))[0]!
-    const love = meanLoveOf(turns.slice(0, position), leader)
+    const leader = orderOf(table.scores)[0]!
+    const love = meanSupportOf(played, leader, 'love')
     return matchText.leads(names[leader]!, love, turn.listeners.length / names.length)
   })
   const story = $derived.by(() => {
@@ -94,28 +102,20 @@
 <section class={['viewer', { large: projector }]} aria-label={matchText.label}>
   <div class="layout">
     <div class="picture">
-      <MatchMap {names} {avatars} {turn} previous={turns[position - 2]} follow={followed} durationMs={MOTION_MS} />
+      <MatchMap {looks} {level} turns={played} follow={followed} durationMs={MOTION_MS} />
       <PlaybackControls turn={position} turns={turns.length} {isPlaying} ontoggle={toggle} onturn={goTo} />
     </div>
     <div class="side">
       <p class="story" aria-live={isPlaying ? 'off' : 'polite'}>{story}</p>
-      <MatchStandings
-        {names}
-        {avatars}
-        scores={ranking?.scores ?? scoresAfter(turn)}
-        allies={turn.entries.map(({ ally }) => ally)}
-        follow={followed}
-        rows={ROWS}
-        onfollow={entry => (followed = entry)}
-      />
-      <p class="unit muted">{followed === null ? '' : lead} {ranking?.note ?? matchText.scoreUnit}</p>
-      {#if names.length > ROWS && !projector}
+      <MatchStandings {looks} {table} {level} {turn} follow={followed} onfollow={entry => (followed = entry)} />
+      <p class="unit muted">{followed === null || ranking ? '' : lead} {ranking?.note ?? matchText.scoreUnit}</p>
+      {#if names.length > MAX_COLOURED && !projector}
         <select aria-label={matchText.follow} bind:value={followed}>
           <option value={null}>{matchText.followNobody}</option>
           {#each names as name, entry (entry)}<option value={entry}>{name}</option>{/each}
         </select>
       {/if}
-      <MatchLegend />
+      <MatchLegend {level} {looks} />
     </div>
   </div>
   {#if followed !== null && log.length > 0 && !projector}

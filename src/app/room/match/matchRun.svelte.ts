@@ -1,7 +1,7 @@
 /** Plays a whole match in workers of its own, so that the tab's node keeps voting. */
 import { proxy } from 'comlink'
-import type { ContestSettings, Entrant } from '#shared/contest/contest'
-import type { MatchResults, SeedJob } from '#shared/match/match'
+import type { Entrant } from '#shared/contest/contest'
+import type { MatchResults, MatchSettings, SeedJob } from '#shared/match/match'
 import { turnsIn } from '#shared/match/rules'
 import { runMatch } from '#shared/match/runMatch'
 import { messageOf } from '#shared/text/errorMessage'
@@ -9,8 +9,6 @@ import { openMatchWorker } from '#shared/workers/matchWorker'
 import { matchText } from '../../i18n/agent/match.ts'
 import { MatchLane } from './matchLane.ts'
 
-/** Each lane is two workers with their own WebAssembly memories, and five lanes play ten seeds in two rounds. */
-const MAX_LANES = 5
 /** An author runs the match again and again, so the workers stay for this long after a run. */
 const IDLE_MS = 180_000
 
@@ -43,7 +41,7 @@ export class MatchRun {
    * Abandons a run that is in progress.
    * @returns null if the run was stopped or has failed
    */
-  async start(entrants: readonly Entrant[], settings: ContestSettings): Promise<MatchResults | null> {
+  async start(entrants: readonly Entrant[], settings: MatchSettings): Promise<MatchResults | null> {
     if (this.status === 'running') this.stop()
     clearTimeout(this.#idleTimer)
     const generation = ++this.#generation
@@ -59,7 +57,7 @@ export class MatchRun {
     }
     try {
       const cores = navigator.hardwareConcurrency || 2
-      const lanes = this.#openLanes(Math.min(cores, MAX_LANES, settings.seeds)).map(
+      const lanes = this.#openLanes(Math.min(cores, settings.seeds)).map(
         lane => (job: SeedJob) => lane.call(api => api.playSeed(job, proxy(countTurn)))
       )
       // A reactive proxy cannot be sent to a worker.

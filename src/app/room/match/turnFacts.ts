@@ -1,29 +1,34 @@
 /** What a spectator is told about the turns of a match. */
 import type { MatchTurn } from '#shared/match/match'
+import { formatScore } from '#shared/match/matchRanking'
+import type { MatchStanding } from '#shared/match/matchRanking'
 
-export interface Support {
-  readonly love: number
-  readonly like: number
-  /** Two thirds of a ticket for each love, one third for each like, and one from an ally. */
-  readonly tickets: number
-}
-
-export function supportOf({ entries, listeners }: MatchTurn, entry: number): Support {
-  const love = listeners.filter(listener => listener.love === entry).length
-  const like = listeners.filter(listener => listener.like === entry).length
-  return { love, like, tickets: (2 * love + like) / 3 + Number(entries[entry]!.ally !== null) }
+/** Where the entries stand. Both lists are by entry, and ranks count from 1. */
+export interface Table {
+  readonly scores: readonly number[]
+  readonly ranks: readonly number[]
 }
 
 /** Returns the entries from the highest score to the lowest. */
 export const orderOf = (scores: readonly number[]): number[] =>
   [...scores.keys()].sort((a, b) => scores[b]! - scores[a]! || a - b)
 
-/** Counts from 1. Equal scores share a rank, whatever the rounding of their sums. */
-export const rankOf = (scores: readonly number[], entry: number): number =>
-  1 + scores.filter(score => score - scores[entry]! > 1e-9).length
-
 export const scoresAfter = (turn: MatchTurn): number[] => turn.entries.map(({ score }) => score)
 
-/** The number of listeners who loved an entry's meme, on average over these turns. */
-export const meanLoveOf = (turns: readonly MatchTurn[], entry: number): number =>
-  turns.reduce((sum, turn) => sum + supportOf(turn, entry).love, 0) / turns.length
+/** Scores that look equal share a rank. */
+export function tableOfScores(scores: readonly number[]): Table {
+  const shown = scores.map(score => Number(formatScore(score)))
+  return { scores, ranks: shown.map(score => 1 + shown.filter(other => other > score).length) }
+}
+
+export function tableOfStandings(standings: readonly MatchStanding[]): Table {
+  const byEntry = standings.toSorted((a, b) => a.index - b.index)
+  return { scores: byEntry.map(({ score }) => score.mean), ranks: byEntry.map(({ rank }) => rank) }
+}
+
+/** Formats an entry's score, with a third decimal if it would otherwise look like that of another place. */
+export function scoreIn({ scores, ranks }: Table, entry: number): string {
+  const shown = formatScore(scores[entry]!)
+  const isAmbiguous = scores.some((score, other) => ranks[other] !== ranks[entry] && formatScore(score) === shown)
+  return isAmbiguous ? scores[entry]!.toFixed(3) : shown
+}

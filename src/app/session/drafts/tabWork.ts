@@ -7,7 +7,7 @@ import { loadDraft, saveDraft } from './draftStorage.ts'
 
 const KEY_PREFIX = 'quorumble.work.'
 
-type WorkName = 'addresses' | 'handMatch' | 'predictions' | 'splitGuide'
+type WorkName = 'addresses' | 'handMatch' | 'slowHandMatch' | 'matchLevel' | 'predictions' | 'splitGuide'
 
 /** Returns the fields of the stored work, which the caller must validate. */
 export const loadWork = (name: WorkName): Record<string, unknown> => ({

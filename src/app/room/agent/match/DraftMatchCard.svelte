@@ -5,30 +5,42 @@
   import { matchText } from '#app/i18n/agent/match'
   import { SAVED_MATCH_HREF } from '#app/session/navigation/routes'
   import Bar from '#app/ui/Bar.svelte'
-  import { avatarsOf } from '../../match/entryAvatars.ts'
+  import { hasBeatenLevelOne } from '../../match/houseField.ts'
+  import LevelChoice from '../../match/LevelChoice.svelte'
+  import { levelProgress } from '../../match/levelProgress.svelte.ts'
   import MatchMap from '../../match/map/MatchMap.svelte'
+  import MatchOutcome from '../../match/MatchOutcome.svelte'
+  import MatchRules from '../../match/MatchRules.svelte'
   import MatchViewer from '../../match/MatchViewer.svelte'
   import { saveMatch } from '../../match/saveMatch.ts'
+  import { tableOfStandings } from '../../match/turnFacts.ts'
   import { isSameProgram } from '../isSameProgram.ts'
   import { draftMatch as match } from './draftMatch.svelte.ts'
   import DraftScore from './DraftScore.svelte'
-  import { OWN } from './verdictOf.ts'
+  import FieldChoice from './FieldChoice.svelte'
+  import FuelGauge from './FuelGauge.svelte'
+  import { HIGH_FUEL, OWN } from './verdictOf.ts'
 
-  /** The draft's match against the house agents. Before the first run, it shows the rules. */
+  /** The draft's match. Before the first run on a level, it shows the rules. */
   let { draft, online }: { draft: AgentProgram; online: (line: number | null) => void } = $props()
-  const { results, verdict } = $derived(match)
-  const entrants = $derived(results?.entrants ?? [])
-  const names = $derived(entrants.map(matchText.nameOf))
-  const avatars = $derived(avatarsOf(entrants))
+  const { level } = $derived(levelProgress)
+  const results = $derived(match.results?.settings.level === level ? match.results : null)
+  const verdict = $derived(results && match.verdict)
+  const isComplete = $derived(!match.isRunning && results?.seeds.length === DEFAULT_MATCH.seeds)
+  const fieldName = $derived(text.field.nameOf(match.field))
   const status = $derived.by(() => {
     if (match.isRunning)
       return match.playedSeeds === 0 ? text.starting : text.running(match.playedSeeds, DEFAULT_MATCH.seeds)
+    if (verdict && text.field.nameOf(match.playedField!) !== fieldName) return text.otherField
     if (match.isStopped) return text.stopped(match.playedSeeds, DEFAULT_MATCH.seeds)
     return verdict && !isSameProgram(verdict.own.entrant.program, draft) ? text.outdated : ''
   })
 </script>
 
 <section class="card stack" aria-label={text.heading}>
+  {#if levelProgress.hasChoice}
+    <div><LevelChoice {level} onchoose={chosen => levelProgress.choose(chosen)} /></div>
+  {/if}
   <header>
     {#if verdict}
       <h2 class="visually-hidden">{text.heading}</h2>
@@ -59,29 +71,52 @@
       {text.failedIn(turn, seed, message)}
       <button class="link" type="button" onclick={() => online(line)}>{text.goTo(line)}</button>
     </p>
+  {:else if verdict?.peakFuel && verdict.peakFuel >= HIGH_FUEL}
+    <p class="caution small" role="status">{text.fuel.high(verdict.peakFuel)}</p>
   {/if}
 
   {#if results && verdict}
     <MatchViewer
-      {names}
-      {avatars}
+      match={results}
       replay={results.seeds[0]!.replay!}
       follow={OWN}
       autoplay
-      ranking={{ scores: verdict.scores, note: text.covers(results.seeds.length) }}
+      ranking={{ table: tableOfStandings(verdict.standings), note: text.covers(results.seeds.length) }}
       {online}
     />
   {:else}
     <div class="rules">
-      <MatchMap {names} {avatars} turn={undefined} previous={undefined} />
+      <MatchMap looks={[]} {level} turns={[]} />
       <div class="stack wide">
-        <ol class="stack">
-          {#each text.rules as rule (rule)}<li>{rule}</li>{/each}
-        </ol>
+        <MatchRules {level} />
         <p class="muted small">{text.lead}</p>
       </div>
     </div>
   {/if}
+  {#if results && isComplete}
+    <div class="small">
+      <MatchOutcome {results} reader={OWN} />
+      {#if hasBeatenLevelOne(results, OWN)}<p>{matchText.unlocked}</p>{/if}
+    </div>
+  {/if}
+  <div>
+    {#if results && verdict && verdict.peakFuel !== null}
+      <details>
+        <summary>{text.fuel.title} <span class="muted small">{text.fuel.peak(verdict.peakFuel)}</span></summary>
+        <div class="stack"><FuelGauge fuel={results.seeds[0]!.replay!.fuel?.[OWN] ?? []} /></div>
+      </details>
+    {/if}
+    <details>
+      <summary>{text.field.label} <span class="muted small">{fieldName}</span></summary>
+      <div class="stack"><FieldChoice /></div>
+    </details>
+    {#if results}
+      <details>
+        <summary>{matchText.rulesOf(level)}</summary>
+        <div><MatchRules {level} /></div>
+      </details>
+    {/if}
+  </div>
   <p class="flow">
     {#if results && !match.isRunning}
       <button class="button plain" type="button" onclick={() => saveMatch(results)}>{matchText.save}</button>
@@ -117,10 +152,19 @@
     align-items: center;
     gap: var(--gap-4);
   }
-  ol {
-    padding-inline-start: 1.25em;
-    line-height: 1.3;
-    list-style: decimal;
+  details {
+    border-top: 1px solid var(--line);
+  }
+  details > div {
+    padding-bottom: var(--gap-3);
+  }
+  summary {
+    font-weight: 550;
+    overflow-wrap: anywhere;
+  }
+  summary span {
+    margin-inline-start: var(--gap-2);
+    font-weight: 400;
   }
   @container (min-width: 34rem) {
     .rules {

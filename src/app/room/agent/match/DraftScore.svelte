@@ -1,26 +1,28 @@
 <script lang="ts">
-  import { formatScore } from '#shared/match/matchRanking'
+  import { formatChange, formatScore } from '#shared/match/matchRanking'
   import { agentMatchText as text } from '#app/i18n/agent/agentMatch'
   import { matchText } from '#app/i18n/agent/match'
   import type { Verdict } from './verdictOf.ts'
 
-  /** The draft's one score, its change since the last run, and the next house agent to beat. */
+  /** The draft's one score, its change since its previous version, and the next rival to beat. */
   let { verdict }: { verdict: Verdict } = $props()
-  const { own, change, next } = $derived(verdict)
-  const size = $derived(formatScore(Math.abs(change?.mean ?? 0)))
-  const isNoise = $derived(change?.margin != null && Math.abs(change.mean) <= change.margin)
+  const { own, comparison, next } = $derived(verdict)
+  const TONES = { better: 'better', worse: 'error', unclear: 'muted', same: 'muted' }
 </script>
 
 <div role="group" aria-label={text.score}>
   <strong>{formatScore(own.score.mean)}</strong>
-  <p class="next">{next ? text.next(matchText.nameOf(next.entrant), formatScore(next.score.mean)) : text.leads}</p>
-  {#if change === null}
+  <p class="next">
+    {next ? text.next(matchText.inSentence(next.entrant, false), formatScore(next.score.mean)) : text.leads}
+  </p>
+  {#if comparison === null}
     <p class="muted">{text.firstRun}</p>
-  {:else if Number(size) === 0}
-    <p class="muted">{text.unchanged}</p>
   {:else}
-    <p class={isNoise ? 'muted' : change.mean > 0 ? 'better' : 'error'}>
-      {text.change(`${change.mean > 0 ? '+' : '−'}${size}`, isNoise)}
+    <p class={TONES[comparison.verdict]}>
+      {#if comparison.verdict !== 'same'}
+        {text.change(formatChange(comparison.change), formatScore(comparison.before))}
+      {/if}
+      {text.verdicts[comparison.verdict]}
     </p>
   {/if}
 </div>
@@ -28,6 +30,7 @@
 <style>
   div {
     display: grid;
+    flex: 1 1 18rem;
     grid-template-columns: auto minmax(0, 1fr);
     align-items: center;
     gap: 0 var(--gap-3);

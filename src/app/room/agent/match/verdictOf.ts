@@ -1,36 +1,47 @@
-/** Reduces a match against the house to what its author wants to know. */
-import type { Estimate } from '#shared/contest/contestRanking'
+/** Reduces the draft's match to what its author wants to know. */
+import { compareVersions } from '#shared/match/compareVersions'
+import type { Comparison } from '#shared/match/compareVersions'
 import type { MatchResults } from '#shared/match/match'
-import { leadOf, nextToBeat, rankMatch } from '#shared/match/matchRanking'
+import { nextToBeat, rankMatch } from '#shared/match/matchRanking'
 import type { MatchStanding } from '#shared/match/matchRanking'
+import { isSameProgram } from '../isSameProgram.ts'
 
 /** The draft's index among the entrants. */
 export const OWN = 0
 
+/** From this many permille of the limit, a larger field or an unlucky turn can exhaust the fuel. */
+export const HIGH_FUEL = 700
+
 export interface Verdict {
+  readonly standings: readonly MatchStanding[]
   readonly own: MatchStanding
-  /** The gain over the earlier run, in the seeds that have been played so far. */
-  readonly change: Estimate | null
-  /** The weakest house agent that the draft has not passed. */
+  /** With the latest other version that has played the same field on the same level. */
+  readonly comparison: Comparison | null
+  /** The weakest house agent that the draft has not passed, or else the entry just ahead of it. */
   readonly next: MatchStanding | null
-  /** By entrant. */
-  readonly scores: readonly number[]
+  /** In permille, over all seeds. Null without a script. */
+  readonly peakFuel: number | null
 }
+
+export const haveSameDraft = (one: MatchResults, other: MatchResults): boolean =>
+  isSameProgram(one.entrants[OWN]!.program, other.entrants[OWN]!.program)
 
 /**
  * @param results at least one seed
- * @param earlier a complete run with the same settings
+ * @param history complete runs, oldest first
  */
-export function verdictOf(results: MatchResults, earlier: MatchResults | null): Verdict {
+export function verdictOf(results: MatchResults, history: readonly MatchResults[]): Verdict {
   const standings = rankMatch(results)
-  const byEntrant = standings.toSorted((a, b) => a.index - b.index)
-  const own = byEntrant[OWN]!
-  const sameSeeds = earlier?.seeds.filter(({ seed }) => results.seeds.some(played => played.seed === seed))
-  const before = sameSeeds?.map(({ entries }) => entries[OWN]!)
+  const position = standings.findIndex(({ index }) => index === OWN)
+  const own = standings[position]!
+  const otherVersions = history.filter(earlier => !haveSameDraft(earlier, results))
+  const comparisons = otherVersions.map(earlier => compareVersions(earlier, results, OWN))
+  const peaks = own.results.flatMap(({ peakFuel }) => peakFuel ?? [])
   return {
+    standings,
     own,
-    change: before ? leadOf(own.results, before) : null,
-    next: nextToBeat(standings, own),
-    scores: byEntrant.map(({ score }) => score.mean)
+    comparison: comparisons.findLast(comparison => comparison !== null) ?? null,
+    next: nextToBeat(standings, own) ?? standings[position - 1] ?? null,
+    peakFuel: peaks.length === 0 ? null : Math.max(...peaks)
   }
 }

@@ -1,32 +1,37 @@
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { DEFAULT_TURNS } from '#agent/script/tasteMap'
-  import { formatScore } from '#shared/match/matchRanking'
+  import { DEFAULT_TURNS, type MatchLevel } from '#agent/script/tasteMap'
+  import { formatScore, rankMatch } from '#shared/match/matchRanking'
   import { handText as text } from '#app/i18n/agent/handPlay'
   import { matchText } from '#app/i18n/agent/match'
   import { SAVED_MATCH_HREF } from '#app/session/navigation/routes'
   import { TAB_HREFS } from '#app/session/navigation/sections'
-  import { avatarsOf } from '../entryAvatars.ts'
+  import { colouringOf, looksOf } from '../entryLooks.ts'
+  import LevelChoice from '../LevelChoice.svelte'
+  import { levelProgress } from '../levelProgress.svelte.ts'
   import MatchMap from '../map/MatchMap.svelte'
   import MatchLegend from '../MatchLegend.svelte'
+  import MatchRules from '../MatchRules.svelte'
   import MatchStandings from '../MatchStandings.svelte'
-  import { saveMatch } from '../saveMatch.ts'
-  import { rankOf, scoresAfter } from '../turnFacts.ts'
+  import { scoresAfter, tableOfScores, tableOfStandings } from '../turnFacts.ts'
   import { adviceFor } from './adviceFor.ts'
+  import AllyChoice from './AllyChoice.svelte'
   import { loadHandGame, newHandGame, type HandGame } from './handGame.ts'
   import { HandMatch, PLAYER } from './handMatch.svelte.ts'
+  import HandResult from './HandResult.svelte'
   import SquarePicker from './SquarePicker.svelte'
 
   /** A match that the user plays by tapping the map. It teaches one rule in each of its first turns. */
-  let play = $state.raw(new HandMatch(loadHandGame()))
+  let play = $state.raw(new HandMatch(loadHandGame(levelProgress.level)))
   onMount(() => () => play.close())
+  let isResultClosed = $state(false)
 
-  const names = $derived(play.entrants.map(matchText.nameOf))
-  const avatars = $derived(avatarsOf(play.entrants))
-  const turn = $derived(play.turns.at(-1))
-  const ally = $derived(turn?.entries[PLAYER]!.ally ?? null)
-  const scores = $derived(turn ? scoresAfter(turn) : names.map(() => 1))
-  const score = $derived(formatScore(scores[PLAYER] ?? 1))
+  const { level, turns, results } = $derived(play)
+  const turn = $derived(turns.at(-1))
+  const history = $derived([play.entrants.map(() => 1), ...turns.map(scoresAfter)])
+  const table = $derived(results ? tableOfStandings(rankMatch(results)) : tableOfScores(history.at(-1)!))
+  const looks = $derived(play.entrants.length === 0 ? [] : looksOf(play.entrants, colouringOf(history, PLAYER)))
+  const names = $derived(looks.map(({ name }) => name))
   const isWaiting = $derived(play.pending !== null && !play.isReady)
 
   /** A class's panel can push the map off a phone's screen. The router scrolls to the top first. */
@@ -38,72 +43,82 @@
   function open(game: HandGame) {
     play.close()
     play = new HandMatch(game)
+    isResultClosed = false
+  }
+
+  /** The pressed button is about to disappear. */
+  function startOver(load: (level: MatchLevel) => HandGame) {
+    open(load(level))
     document.querySelector('h1')?.focus()
   }
-  const restart = () => open(newHandGame())
+  const restart = () => startOver(newHandGame)
+
+  $effect(() => {
+    if (levelProgress.level !== level) open(loadHandGame(levelProgress.level))
+  })
 </script>
 
 <div class="hand">
-  <div class="advice">
+  <div class={['advice', { covered: results !== null && !isResultClosed }]}>
     {#if play.failure !== null}
       <p class="error" role="alert">{play.failure}</p>
-      <button class="button" type="button" onclick={() => open(loadHandGame())}>{text.retry}</button>
+      <button class="button" type="button" onclick={() => startOver(loadHandGame)}>{text.retry}</button>
     {:else if play.isResuming}
       <p role="status">{text.resuming}</p>
-    {:else if play.results === null}
-      <p role="status">{isWaiting ? text.loading : adviceFor(play.turns, names, PLAYER, play.ally)}</p>
+    {:else if results === null}
+      <p role="status">{isWaiting ? text.loading : adviceFor({ level, turns, wanted: play.ally }, names, PLAYER)}</p>
     {:else}
-      <p>{text.over}</p>
+      <p>
+        {text.over}
+        {#if isResultClosed}
+          <button class="link" type="button" onclick={() => (isResultClosed = false)} {@attach link => link.focus()}>
+            {text.showResult}
+          </button>
+        {/if}
+      </p>
     {/if}
   </div>
   <div class="picture" {@attach bringIntoSight}>
-    <MatchMap {names} {avatars} {turn} previous={play.turns.at(-2)} follow={PLAYER} durationMs={1100}>
-      {#if play.results !== null}
-        {const { results } = $derived(play)}
-        <section class="card stack end" aria-label={text.result} tabindex="-1" {@attach card => card.focus()}>
-          <h2>{text.finished(rankOf(scores, PLAYER), names.length, score)}</h2>
-          <p class="small">{text.nextStep}</p>
-          <a class="button primary" href={TAB_HREFS.agent}>{text.toScript}</a>
-          <div class="flow">
-            <button class="button" type="button" onclick={restart}>{text.again}</button>
-            <button class="button plain" type="button" onclick={() => results && saveMatch(results)}>
-              {matchText.save}
-            </button>
-          </div>
-        </section>
-      {:else if play.failure === null && !play.isResuming}
-        <SquarePicker listeners={turn?.listeners ?? []} pending={play.pending} onpick={square => play.place(square)} />
+    <MatchMap {looks} {level} {turns} follow={PLAYER} durationMs={1100}>
+      {#if results === null && play.failure === null && !play.isResuming}
+        <SquarePicker
+          listeners={turn?.listeners ?? []}
+          from={level === 2 ? (turn?.entries[PLAYER]!.meme?.square ?? null) : null}
+          pending={play.pending}
+          onpick={square => play.place(square)}
+        />
         {#if turn === undefined && play.pending === null}<p class="invitation">{text.invitation}</p>{/if}
       {/if}
     </MatchMap>
   </div>
   <div class="side stack">
-    <div class="state">
-      <p>
-        <span class="below muted small">
-          {matchText.turn(Math.min(DEFAULT_TURNS, play.turns.length + 1), DEFAULT_TURNS)}
-        </span>
-        <strong>{text.score(score)}</strong>
-        {#if turn}<span class="small">{text.place(rankOf(scores, PLAYER), names.length)}</span>{/if}
-      </p>
-      <select aria-label={text.ally} bind:value={play.ally} disabled={play.results !== null}>
-        <option value={null}>{play.ally === null ? text.noAlly : text.leave}</option>
-        {#each names as name, entry (entry)}
-          {#if entry !== PLAYER}
-            <option value={entry}>
-              {ally === entry ? text.allied(name) : ally === null ? text.ask(name) : text.swap(name)}
-            </option>
-          {/if}
-        {/each}
-      </select>
-    </div>
-    <MatchStandings {names} {avatars} {scores} allies={turn?.entries.map(({ ally }) => ally) ?? []} follow={PLAYER} />
+    {#if results !== null && !isResultClosed}
+      <HandResult {results} {table} onrestart={restart} onclose={() => (isResultClosed = true)} />
+    {:else}
+      <div class="state">
+        <p>
+          <span class="below muted small">
+            {matchText.turn(Math.min(DEFAULT_TURNS, turns.length + 1), DEFAULT_TURNS)}
+          </span>
+          <strong>{text.score(formatScore(table.scores[PLAYER] ?? 1))}</strong>
+          {#if turn}<span class="small">{text.place(table.ranks[PLAYER]!, names.length)}</span>{/if}
+        </p>
+        <AllyChoice candidates={play.candidates} {names} {level} disabled={results !== null} bind:wanted={play.ally} />
+      </div>
+    {/if}
+    <MatchStandings {looks} {table} {level} {turn} follow={PLAYER} />
+    {#if levelProgress.hasChoice}
+      <div><LevelChoice {level} onchoose={chosen => levelProgress.choose(chosen)} /></div>
+    {/if}
+    {#if level === 2}
+      <div class="card small"><MatchRules {level} /></div>
+    {/if}
     <p class="muted small">{matchText.scoreUnit}</p>
-    <MatchLegend />
+    <MatchLegend {level} {looks} />
     <p class="flow small">
       <a href={TAB_HREFS.agent}>{text.toAgent}</a>
       <a href={SAVED_MATCH_HREF}>{matchText.open}</a>
-      {#if play.results === null && (turn !== undefined || play.failure !== null)}
+      {#if turn !== undefined || play.failure !== null}
         <button class="link" type="button" onclick={restart}>{text.restart}</button>
       {/if}
     </p>
@@ -131,7 +146,7 @@
   }
   .state {
     display: grid;
-    grid-template-columns: auto minmax(0, 10.5rem);
+    grid-template-columns: auto minmax(0, 11.5rem);
     justify-content: space-between;
     align-items: center;
     gap: var(--gap-3);
@@ -141,15 +156,12 @@
   .state strong {
     font-size: var(--step-1);
   }
-  .invitation,
-  .end {
+  .invitation {
     position: absolute;
     top: 50%;
     left: 50%;
-    font-size: var(--step-0);
     translate: -50% -50%;
-  }
-  .invitation {
+    font-size: var(--step-0);
     padding: var(--gap-2) var(--gap-4);
     border-radius: 99px;
     outline: 3px solid var(--card);
@@ -158,11 +170,6 @@
     font-weight: 650;
     white-space: nowrap;
     pointer-events: none;
-  }
-  .end {
-    width: min(100%, 22rem);
-    border-color: var(--accent);
-    outline: none;
   }
   .flow a {
     padding-block: var(--gap-1);
@@ -178,6 +185,10 @@
       grid-area: advice;
       min-height: 4lh;
       font-size: var(--step-1);
+    }
+    /* The result says the same, and the standings need the space. */
+    .covered {
+      display: none;
     }
     .picture {
       grid-area: picture;

@@ -1,15 +1,24 @@
 <script lang="ts">
-  import { MAP_SIZE, nearestSquare, type Square } from '#agent/script/tasteMap'
+  import { MAP_SIZE, nearestSquare, stepTowards, type Square } from '#agent/script/tasteMap'
   import type { ListenerTurn } from '#shared/match/match'
   import { handText as text } from '#app/i18n/agent/handPlay'
   import { pointOf, squareAt } from '../map/geometry.ts'
+  import { stepForPress } from './reach.ts'
+  import ReachMarks from './ReachMarks.svelte'
 
   /** Lies over the map, and lets the user choose a square by pointer or by keyboard. */
   let {
     listeners,
+    from,
     pending,
     onpick
-  }: { listeners: readonly ListenerTurn[]; pending: Square | null; onpick: (square: Square) => void } = $props()
+  }: {
+    listeners: readonly ListenerTurn[]
+    /** The square of a slow meme, or null if every square is within reach. */
+    from: Square | null
+    pending: Square | null
+    onpick: (square: Square) => void
+  } = $props()
 
   const STEPS: Partial<Record<string, Square>> = {
     ArrowLeft: [-1, 0],
@@ -21,7 +30,11 @@
   const LONG_STEP = 5
 
   const keysId = $props.id()
-  let cursor = $state.raw<Square>([MAP_SIZE / 2, MAP_SIZE / 2])
+  // A slow meme's cursor returns to it after each move.
+  const start = $derived(from)
+  let cursor = $derived<Square>(start ?? [MAP_SIZE / 2, MAP_SIZE / 2])
+  /** Whether the cursor shows what a press would do now, which it never does under a finger. */
+  let isAiming = $state(false)
   let spoken = $state('')
   const [left, top] = $derived(pointOf(pending ?? cursor, 100))
 
@@ -30,15 +43,27 @@
     if (step === undefined || event.altKey || event.ctrlKey || event.metaKey) return
     event.preventDefault()
     const length = event.shiftKey ? LONG_STEP : 1
-    cursor = nearestSquare(cursor[0] + length * step[0], cursor[1] + length * step[1])
+    cursor = stepTowards(from, nearestSquare(cursor[0] + length * step[0], cursor[1] + length * step[1]))
+    isAiming = true
     const offsets = listeners.map(({ square: [x, y] }): Square => [x - cursor[0], y - cursor[1]])
     spoken = text.cursor(cursor, offsets.toSorted((a, b) => Math.hypot(...a) - Math.hypot(...b))[0])
   }
 
-  function pick({ detail, clientX, clientY, currentTarget }: MouseEvent & { currentTarget: HTMLElement }) {
+  function aimAt({ clientX, clientY, currentTarget }: MouseEvent & { currentTarget: HTMLElement }) {
     const box = currentTarget.getBoundingClientRect()
+    const pressed = squareAt([clientX - box.left, clientY - box.top], box.width)
+    cursor = from === null ? pressed : stepForPress(from, pressed)
+  }
+
+  function hover(event: PointerEvent & { currentTarget: HTMLElement }) {
+    isAiming = event.pointerType === 'mouse'
+    if (from !== null) aimAt(event)
+  }
+
+  function pick(event: MouseEvent & { currentTarget: HTMLElement }) {
     // A click from the keyboard has a count of 0.
-    if (detail > 0) cursor = squareAt([clientX - box.left, clientY - box.top], box.width)
+    if (event.detail > 0) aimAt(event)
+    isAiming = event.detail === 0
     onpick(cursor)
   }
 </script>
@@ -52,10 +77,16 @@
     data-stepper
     onclick={pick}
     onkeydown={moveCursor}
+    onpointermove={hover}
+    onpointerleave={() => (isAiming = false)}
   >
-    <span class={['cursor', { pending }]} style:left="{left}%" style:top="{top}%"></span>
+    {#if from === null}
+      <span class={['cursor', { pending }]} style:left="{left}%" style:top="{top}%"></span>
+    {:else}
+      <ReachMarks {from} aimed={pending ?? (isAiming ? cursor : null)} />
+    {/if}
   </button>
-  <span id={keysId} class="keys small">{text.keys}</span>
+  <span id={keysId} class="keys small">{from === null ? text.keys : text.stepKeys}</span>
   <p class="visually-hidden" aria-live="polite">{spoken}</p>
 </div>
 

@@ -7,9 +7,13 @@ const MOVE = { square: [0, 31], ally: 2 }
 beforeEach(() => void vi.stubGlobal('sessionStorage', fakeStorage()))
 afterEach(() => void vi.unstubAllGlobals())
 
-it('keeps the seed and the moves', () => {
-  saveHandGame({ seed: 5, moves: [MOVE] })
-  expect(loadHandGame()).toEqual({ seed: 5, moves: [MOVE] })
+it('keeps the seed and the moves of each level', () => {
+  const games = [
+    { level: 1, seed: 5, moves: [MOVE] },
+    { level: 2, seed: 6, moves: [] }
+  ]
+  games.forEach(saveHandGame)
+  expect([loadHandGame(1), loadHandGame(2)]).toEqual(games)
 })
 
 it.each([
@@ -18,6 +22,6 @@ it.each([
   { seed: 5, moves: [{ ...MOVE, square: [0, 32] }] },
   { seed: 5, moves: Array.from({ length: 26 }, () => MOVE) }
 ])('starts a new game instead of a malformed one: %#', stored => {
-  saveHandGame(stored)
-  expect(loadHandGame().moves).toEqual([])
+  saveHandGame({ level: 1, ...stored })
+  expect(loadHandGame(1).moves).toEqual([])
 })

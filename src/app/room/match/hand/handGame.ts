@@ -1,17 +1,25 @@
-/** Keeps the match that this tab plays by hand. A seed always plays alike, so the seed and the moves are enough. */
+/** Keeps the match that this tab plays by hand on each level. A seed always plays alike, so the seed and the moves are enough. */
 import { DEFAULT_TURNS, MAP_SIZE } from '#agent/script/tasteMap'
+import type { MatchLevel } from '#agent/script/tasteMap'
 import type { HandMove } from '#shared/match/match'
 import { loadWork, saveWork } from '#app/session/drafts/tabWork'
 
 /** How many different matches there are. */
 const SEED_COUNT = 1_000_000
 
+const WORK_NAMES = { 1: 'handMatch', 2: 'slowHandMatch' } as const
+
 export interface HandGame {
+  level: MatchLevel
   seed: number
   moves: readonly HandMove[]
 }
 
-export const newHandGame = (): HandGame => ({ seed: 1 + Math.floor(Math.random() * SEED_COUNT), moves: [] })
+export const newHandGame = (level: MatchLevel): HandGame => ({
+  level,
+  seed: 1 + Math.floor(Math.random() * SEED_COUNT),
+  moves: []
+})
 
 const isIndex = (value: unknown, count: number): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < count
@@ -23,10 +31,10 @@ function isMove(stored: unknown): stored is HandMove {
 }
 
 /** Returns a new game if nothing usable is stored. */
-export function loadHandGame(): HandGame {
-  const { seed, moves } = loadWork('handMatch')
+export function loadHandGame(level: MatchLevel): HandGame {
+  const { seed, moves } = loadWork(WORK_NAMES[level])
   const hasMoves = Array.isArray(moves) && moves.length <= DEFAULT_TURNS && moves.every(isMove)
-  return hasMoves && isIndex(seed, SEED_COUNT + 1) ? { seed, moves } : newHandGame()
+  return hasMoves && isIndex(seed, SEED_COUNT + 1) ? { level, seed, moves } : newHandGame(level)
 }
 
-export const saveHandGame = (game: HandGame): void => saveWork('handMatch', game)
+export const saveHandGame = ({ level, ...game }: HandGame): void => saveWork(WORK_NAMES[level], game)

@@ -1,9 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { prefersReducedMotion } from 'svelte/motion'
+  import type { MatchLevel } from '#agent/script/tasteMap'
   import type { MatchTurn } from '#shared/match/match'
-  import type { Avatar } from '#app/session/avatars/avatars'
   import { matchText } from '#app/i18n/agent/match'
+  import type { EntryLook } from '../entryLooks.ts'
   import { isDarkTheme } from './darkTheme.ts'
   import { paintScene } from './paintScene.ts'
   import { SceneBuilder } from './scene.ts'
@@ -11,19 +12,17 @@
 
   /** The map of tastes after one turn. It animates the step from one turn to the next, and jumps otherwise. */
   let {
-    names,
-    avatars,
-    turn,
-    previous,
+    looks,
+    level,
+    turns,
     follow = null,
     durationMs = 1400,
     children
   }: {
-    names: readonly string[]
-    avatars: readonly Avatar[]
-    /** Undefined before the first turn, when the map shows what each region's memes look like. */
-    turn: MatchTurn | undefined
-    previous: MatchTurn | undefined
+    looks: readonly EntryLook[]
+    level: MatchLevel
+    /** Up to the one that is shown. Before the first, the map shows what each region's memes look like. */
+    turns: readonly MatchTurn[]
     follow?: number | null
     durationMs?: number
     /** Lies over the map, and has its size. */
@@ -31,15 +30,16 @@
   } = $props()
 
   let side = $state(0)
-  const builder = $derived(side > 0 ? new SceneBuilder(names, avatars, side) : null)
-  const scene = $derived(turn && builder?.sceneOf(turn, previous, follow))
+  const turn = $derived(turns.at(-1))
+  const builder = $derived(side > 0 ? new SceneBuilder(side) : null)
+  const scene = $derived(turn && builder?.sceneOf({ turns, looks, level, follow }))
   let painted: { turn: MatchTurn | undefined; since: number } = { turn: undefined, since: -Infinity }
 
   function paint(canvas: HTMLCanvasElement) {
     canvas.width = canvas.height = Math.round(side * devicePixelRatio)
     if (!scene) return
     if (painted.turn !== turn) {
-      const isStep = painted.turn === previous && !prefersReducedMotion.current
+      const isStep = painted.turn === turns.at(-2) && !prefersReducedMotion.current
       painted = { turn, since: isStep ? performance.now() : -Infinity }
     }
     const context = canvas.getContext('2d')!
@@ -59,7 +59,7 @@
 <div class="map">
   {#each Object.entries(matchText.tastes) as [edge, taste] (edge)}<span class={edge}>{taste}</span>{/each}
   <div class="ground" bind:clientWidth={side}>
-    <div role="img" aria-label={matchText.map(names.length, turn?.listeners.length ?? 0)}>
+    <div role="img" aria-label={matchText.map(looks.length, turn?.listeners.length ?? 0)}>
       <canvas {@attach paint}></canvas>
     </div>
     {#if turn === undefined}<TasteSamples />{/if}

@@ -17,6 +17,12 @@ export const pointOf = ([x, y]: Point, side: number): Point => [
 export const squareAt = ([x, y]: Point, side: number): Square =>
   nearestSquare(x / squareWidth(side) - BORDER - 0.5, y / squareWidth(side) - BORDER - 0.5)
 
+/** The control point of an alliance's curve. */
+export const bendOf = (from: Point, to: Point): Point => [
+  (from[0] + to[0]) / 2 + 0.15 * (to[1] - from[1]),
+  (from[1] + to[1]) / 2 - 0.15 * (to[0] - from[0])
+]
+
 const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5))
 
 /** Moves each index in another direction, so that those who share a square stay visible. */

@@ -1,6 +1,6 @@
 /** Paints one moment of a turn: all move, the memes land, the listeners choose, and their tickets flow. */
 import { between, fractionOf } from '#app/ui/drawing/marks'
-import { squareWidth } from './geometry.ts'
+import { bendOf, squareWidth } from './geometry.ts'
 import type { Point } from '#app/ui/drawing/marks'
 import type { Marker, Mover, Scene } from './scene.ts'
 import type { Sprite } from './sprites.ts'
@@ -32,7 +32,7 @@ export function paintScene(context: Context, scene: Scene, time: number, isDark:
   const phase = (name: keyof typeof PHASES): number => eased(fractionOf(time, PHASES[name][0], PHASES[name][1]))
   const [moved, landed, chosen, lent] = [phase('move'), phase('land'), phase('choose'), phase('lend')]
   const placeOf = ({ from, to }: Mover): Point => between(from, to, moved)
-  const colourOf = ({ avatar }: Marker): string => avatar[isDark ? 'fill' : 'deep']
+  const colourOf = ({ look }: Marker): string => look[isDark ? 'fill' : 'deep']
   const text = isDark ? '#eceef6' : '#16181f'
 
   /** A wake behind each listener shows where its crowd is heading. */
@@ -53,6 +53,21 @@ export function paintScene(context: Context, scene: Scene, time: number, isDark:
     }
   }
 
+  /** A trail thins out towards its oldest square. */
+  function paintTrails(): void {
+    context.lineCap = 'round'
+    for (const marker of scene.markers) {
+      const points = [...marker.trail, placeOf(marker)]
+      context.strokeStyle = colourOf(marker)
+      context.globalAlpha = marker.look.hasColour ? 0.75 : 0.25
+      for (let step = 1; step < points.length; step++) {
+        context.lineWidth = unit * (0.15 + (0.35 * step) / points.length)
+        strokeLine(context, points[step - 1]!, points[step]!)
+      }
+    }
+    context.lineCap = 'butt'
+  }
+
   function paintChoices(): void {
     context.lineWidth = Math.max(1, unit / 11)
     for (const { to, love, like } of scene.listeners)
@@ -71,13 +86,12 @@ export function paintScene(context: Context, scene: Scene, time: number, isDark:
     for (const [one, other] of scene.alliances) {
       const isFeatured = one.isFeatured || other.isFeatured
       const [from, to] = [placeOf(one), placeOf(other)]
-      const [x, y] = between(from, to, 0.5)
       context.globalAlpha = isFeatured ? 0.7 : 0.1
       context.lineWidth = Math.max(1.5, unit / (isFeatured ? 7 : 12))
       context.setLineDash([0.45 * unit, 0.35 * unit])
       context.beginPath()
       context.moveTo(...from)
-      context.quadraticCurveTo(x + 0.15 * (to[1] - from[1]), y - 0.15 * (to[0] - from[0]), ...to)
+      context.quadraticCurveTo(...bendOf(from, to), ...to)
       context.stroke()
     }
     context.setLineDash([])
@@ -107,12 +121,14 @@ export function paintScene(context: Context, scene: Scene, time: number, isDark:
 
   context.clearRect(0, 0, scene.side, scene.side)
   paintWakes()
+  paintTrails()
   paintAlliances()
   if (chosen > 0) paintChoices()
   if (landed > 0) paintCards()
   context.globalAlpha = 1
   for (const listener of scene.listeners)
     stamp(context, chosen > 0.5 ? listener.sprite : scene.undecided, placeOf(listener))
+  if (lent > 0) for (const { centre, sprite } of scene.loans) stamp(context, sprite, centre, Math.min(1, 3 * lent))
   paintMarkers()
   if (lent > 0 && lent < 1)
     for (const { to, love } of scene.listeners)

@@ -1,13 +1,17 @@
 /** Lays out one turn of a match in pixels: where everything comes from, and where it ends. */
+import type { MatchLevel } from '#agent/script/tasteMap'
 import type { MatchTurn } from '#shared/match/match'
+import { supportOf } from '#shared/match/matchOutcome'
 import { matchText } from '#app/i18n/agent/match'
-import type { Avatar } from '#app/session/avatars/avatars'
-import { GREY } from '#app/ui/drawing/things'
-import { orderOf, scoresAfter, supportOf } from '../turnFacts.ts'
-import { nudged, pointOf, squareWidth } from './geometry.ts'
+import { between } from '#app/ui/drawing/marks'
 import type { Point } from '#app/ui/drawing/marks'
+import { GREY } from '#app/ui/drawing/things'
+import { MAX_COLOURED } from '../entryLooks.ts'
+import type { EntryLook } from '../entryLooks.ts'
+import { orderOf, scoresAfter } from '../turnFacts.ts'
+import { bendOf, nudged, pointOf, squareWidth } from './geometry.ts'
 import { placeCards } from './placeCards.ts'
-import { cardSprite, listenerSprite, markerSprite, ticketSprite } from './sprites.ts'
+import { cardSprite, listenerSprite, loanSprite, markerSprite, ticketSprite } from './sprites.ts'
 import type { Sprite } from './sprites.ts'
 
 export interface Mover {
@@ -18,7 +22,9 @@ export interface Mover {
 
 export interface Marker extends Mover {
   readonly entry: number
-  readonly avatar: Avatar
+  readonly look: EntryLook
+  /** Where a slow meme was in the turns before, oldest first. */
+  readonly trail: readonly Point[]
   /** Whether it has a card. The others are drawn smaller, and their lines fainter. */
   readonly isFeatured: boolean
   readonly isFollowed: boolean
@@ -37,34 +43,46 @@ export interface Scene {
   readonly markers: readonly Marker[]
   readonly alliances: readonly (readonly [Marker, Marker])[]
   readonly cards: readonly { readonly marker: Marker; readonly centre: Point; readonly sprite: Sprite }[]
+  /** On level 2, the tickets that each featured entry receives from its ally, on their alliance's curve. */
+  readonly loans: readonly { readonly centre: Point; readonly sprite: Sprite }[]
   /** A listener that has not chosen yet. */
   readonly undecided: Sprite
   readonly ticket: Sprite
 }
 
-/** In a field of up to this size, every meme shows its picture. */
-const SMALL_FIELD = 8
+interface Moment {
+  /** Up to the one that is shown. */
+  readonly turns: readonly MatchTurn[]
+  readonly looks: readonly EntryLook[]
+  readonly level: MatchLevel
+  readonly follow: number | null
+}
+
+/** The turns that a trail covers. Longer trails would tangle. */
+const TRAIL_TURNS = 10
+/** How far a loan's label is from the entry that receives it, in squares. This clears the arrows of a match by hand. */
+const LOAN_DISTANCE = 4.6
 /** A map that is narrower than this, in pixels, has room for fewer pictures. */
 const SMALL_MAP = 420
 
-/** Holds the sprites of one match at one size. */
+const cornersOf = ({ centre: [x, y], sprite: { width, height } }: Scene['loans'][number]): Point[] =>
+  [-0.5, 0.5].flatMap(dx => [-0.5, 0.5].map((dy): Point => [x + dx * width, y + dy * height]))
+
+/** Holds the sprites of one size of the map. */
 export class SceneBuilder {
-  readonly names: readonly string[]
-  readonly avatars: readonly Avatar[]
   readonly side: number
   readonly #sprites = new Map<string, Sprite>()
-  readonly #isCrowded: boolean
 
-  constructor(names: readonly string[], avatars: readonly Avatar[], side: number) {
-    this.names = names
-    this.avatars = avatars
+  constructor(side: number) {
     this.side = side
-    this.#isCrowded = names.length > SMALL_FIELD
   }
 
-  sceneOf(turn: MatchTurn, previous: MatchTurn | undefined, follow: number | null): Scene {
+  sceneOf(moment: Moment): Scene {
     const { side } = this
-    const featured = this.#featured(turn, follow)
+    const { turns, looks, level, follow } = moment
+    const [turn, previous] = [turns.at(-1)!, turns.at(-2)]
+    const earlier = level === 2 ? turns.slice(-1 - TRAIL_TURNS, -1) : []
+    const featured = this.#featured(moment)
     const markers = turn.entries.map((_, entry): Marker | null => {
       const to = this.#markerPoint(turn, entry)
       if (to === null) return null
@@ -72,12 +90,13 @@ export class SceneBuilder {
       const isFeatured = featured.includes(entry)
       return {
         entry,
-        avatar: this.avatars[entry]!,
+        look: looks[entry]!,
+        trail: earlier.flatMap(each => (each.entries[entry]!.meme ? [this.#markerPoint(each, entry)!] : [])),
         from,
         to,
         isFeatured,
         isFollowed: entry === follow,
-        sprite: this.#marker(entry, isFeatured)
+        sprite: this.#marker(looks[entry]!, isFeatured, looks.length)
       }
     })
     const listeners = turn.listeners.map(({ square, love, like }, index): Listener => {
@@ -87,7 +106,7 @@ export class SceneBuilder {
         to: pointAt(square),
         love: markers[love ?? -1] ?? null,
         like: like === follow ? (markers[like ?? -1] ?? null) : null,
-        sprite: this.#listener(love === null ? GREY : this.avatars[love]!.fill)
+        sprite: this.#listener(love === null ? GREY : looks[love]!.fill, looks.length)
       }
     })
     const alliances = turn.entries.flatMap(({ ally }, entry) => {
@@ -95,22 +114,25 @@ export class SceneBuilder {
       return one && other && one.entry < other.entry ? [[one, other] as const] : []
     })
     const placed = markers.filter(marker => marker !== null)
-    const covered = [...listeners, ...placed].map(({ to }) => to)
+    const loans = level === 2 ? alliances.flatMap(pair => this.#loans(turn, pair)) : []
+    const covered = [...[...listeners, ...placed].map(({ to }) => to), ...loans.flatMap(cornersOf)]
     return {
       side,
       listeners,
       markers: placed.toSorted((a, b) => featured.indexOf(a.entry) - featured.indexOf(b.entry)),
       alliances,
+      loans,
       cards: this.#cards(turn, featured.flatMap(entry => markers[entry] ?? []).toReversed(), covered),
-      undecided: this.#listener(GREY),
+      undecided: this.#listener(GREY, looks.length),
       ticket: this.#cached('ticket', () => ticketSprite(0.9 * squareWidth(side)))
     }
   }
 
   /** The leaders and the followed entry, the most important last. */
-  #featured(turn: MatchTurn, follow: number | null): number[] {
-    const count = !this.#isCrowded ? SMALL_FIELD : this.side < SMALL_MAP ? 3 : 5
-    const leaders = orderOf(scoresAfter(turn)).slice(0, count)
+  #featured({ turns, looks, follow }: Moment): number[] {
+    const count = looks.length <= MAX_COLOURED ? MAX_COLOURED : this.side < SMALL_MAP ? 3 : 5
+    const coloured = orderOf(scoresAfter(turns.at(-1)!)).filter(entry => looks[entry]!.hasColour)
+    const leaders = coloured.slice(0, count)
     return [...new Set(follow === null ? leaders : [follow, ...leaders])].toReversed()
   }
 
@@ -122,13 +144,32 @@ export class SceneBuilder {
     return square ? pointOf([square[0] + (square[0] < 4 ? 3.5 : -3.5), square[1]], this.side) : null
   }
 
+  #loans({ entries }: MatchTurn, [one, other]: readonly [Marker, Marker]): Scene['loans'] {
+    const unit = squareWidth(this.side)
+    const bend = bendOf(one.to, other.to)
+    const length = Math.hypot(one.to[0] - other.to[0], one.to[1] - other.to[1]) / unit
+    const isShort = length < 3 * LOAN_DISTANCE
+    const loanTo = (receiver: Marker, lender: Marker): Scene['loans'] => {
+      if (!receiver.isFeatured) return []
+      // A short curve has no room for two labels, so they continue it at its ends.
+      const along = ((isShort ? -0.75 : 1) * LOAN_DISTANCE) / Math.max(length, 0.01)
+      const onCurve = between(between(receiver.to, bend, along), between(bend, lender.to, along), along)
+      const [x, y] = isShort ? between(receiver.to, lender.to, along) : onCurve
+      const inside = (value: number): number => Math.max(2 * unit, Math.min(this.side - 2 * unit, value))
+      const tickets = matchText.tickets(entries[receiver.entry]!.lent ?? 0)
+      const sprite = loanSprite(tickets, lender.look.fill, Math.max(10, Math.round(0.7 * unit)))
+      return [{ centre: [inside(x), inside(y)], sprite }]
+    }
+    return [...loanTo(one, other), ...loanTo(other, one)]
+  }
+
   #cards(turn: MatchTurn, markers: readonly Marker[], covered: readonly Point[]): Scene['cards'] {
     const cards = markers.flatMap(marker => {
-      const { entry, isFollowed } = marker
+      const { entry, look, isFollowed } = marker
       const { meme } = turn.entries[entry]!
       if (meme === null) return []
-      const tickets = matchText.tickets(supportOf(turn, entry).tickets)
-      const content = { meme, tickets, name: this.names[entry]!, fill: this.avatars[entry]!.fill }
+      const { fromListeners, fromAlly } = supportOf(turn, entry)
+      const content = { ...look, meme, tickets: matchText.tickets(fromListeners + fromAlly) }
       const pictureSide = Math.max(38, this.side / 9.5) * (isFollowed ? 1.25 : 1)
       return [{ marker, sprite: cardSprite(content, Math.round(pictureSide)) }]
     })
@@ -137,15 +178,16 @@ export class SceneBuilder {
     return cards.map((card, index) => ({ ...card, centre: centres[index]! }))
   }
 
-  #marker(entry: number, isFeatured: boolean): Sprite {
-    const squares = isFeatured ? 2 : this.names.length > 50 ? 1.1 : 1.4
+  #marker(look: EntryLook, isFeatured: boolean, entries: number): Sprite {
+    const squares = isFeatured ? 2 : entries > 50 ? 1.1 : 1.4
     const size = Math.max(isFeatured ? 24 : 13, squares * squareWidth(this.side))
-    return this.#cached(`${entry} ${isFeatured}`, () => markerSprite(this.avatars[entry]!, size))
+    return this.#cached(`${look.outline.name} ${look.fill} ${size}`, () => markerSprite(look, size))
   }
 
-  #listener(fill: string): Sprite {
-    const size = Math.max(this.#isCrowded ? 9 : 12, (this.#isCrowded ? 0.8 : 1.05) * squareWidth(this.side))
-    return this.#cached(fill, () => listenerSprite(fill, size))
+  #listener(fill: string, entries: number): Sprite {
+    const isCrowded = entries > MAX_COLOURED
+    const size = Math.max(isCrowded ? 9 : 12, (isCrowded ? 0.8 : 1.05) * squareWidth(this.side))
+    return this.#cached(`${fill} ${size}`, () => listenerSprite(fill, size))
   }
 
   #cached(key: string, paint: () => Sprite): Sprite {

@@ -8,9 +8,10 @@ import { paintMeme } from '../../memes/memePainter.ts'
 
 const INK = '#16181f'
 const PAPER = '#fffefb'
-/** Both shapes fill a box of 24 × 24. */
+/** These shapes fill a box of 24 × 24. */
 export const LISTENER_PATH = 'M12 2a5 5 0 1 0 0 10 5 5 0 0 0 0-10ZM3.5 22c0-6 3.5-9 8.5-9s8.5 3 8.5 9Z'
 export const TICKET_PATH = 'M1 5h22v4.5a2.5 2.5 0 0 0 0 5V19H1v-4.5a2.5 2.5 0 0 0 0-5Z'
+export const HOUSE_PATH = 'M12 1 24 12H20.5V23H14.5V15H9.5V23H3.5V12H0Z'
 
 /** An image with its size in CSS pixels. */
 export interface Sprite {
@@ -74,6 +75,7 @@ export const markerSprite = ({ outline, fill }: Avatar, size: number): Sprite =>
 export interface CardContent {
   readonly meme: PlacedMeme
   readonly name: string
+  readonly isHouse: boolean
   readonly tickets: string
   readonly fill: string
 }
@@ -86,8 +88,33 @@ function shortened(context: Context, text: string, width: number): string {
   return `${letters.join('')}…`
 }
 
+/** Paints a ticket with a text, from the origin. It is as wide as `labelWidth` says. */
+function paintLabel(context: Context, text: string, fontSize: number, fill: string): void {
+  const width = labelWidth(text, fontSize)
+  context.save()
+  context.scale(width / 23, fontSize / 10)
+  context.translate(-0.5, -4.7)
+  paintShape(context, TICKET_PATH, fill, 0.7)
+  context.restore()
+  useLabelFont(context, fontSize)
+  context.fillText(text, width / 2, 0.8 * fontSize)
+}
+
+const labelWidth = (text: string, fontSize: number): number => (0.5 * text.length + 1.3) * fontSize
+
+function useLabelFont(context: Context, fontSize: number): void {
+  context.font = `700 ${fontSize}px ${SANS}`
+  context.textAlign = 'center'
+  context.textBaseline = 'middle'
+  context.fillStyle = INK
+}
+
+/** The tickets that an ally lends, in the lender's colour. */
+export const loanSprite = (tickets: string, fill: string, fontSize: number): Sprite =>
+  spriteOf(labelWidth(tickets, fontSize), 1.5 * fontSize, context => paintLabel(context, tickets, fontSize, fill))
+
 /** A meme's picture in a frame of its entry's colour, with the name below and the tickets that it earned on top. */
-export function cardSprite({ meme, name, tickets, fill }: CardContent, pictureSide: number): Sprite {
+export function cardSprite({ meme, name, isHouse, tickets, fill }: CardContent, pictureSide: number): Sprite {
   const fontSize = Math.max(10, Math.round(pictureSide / 5))
   const frame = Math.max(2.5, pictureSide / 22)
   const overhang = 0.7 * fontSize
@@ -112,10 +139,14 @@ export function cardSprite({ meme, name, tickets, fill }: CardContent, pictureSi
     context.drawImage(picture, frame, frame, pictureSide, pictureSide)
     context.restore()
 
-    context.font = `700 ${fontSize}px ${SANS}`
-    context.textAlign = 'center'
-    context.textBaseline = 'middle'
-    context.fillStyle = INK
+    if (isHouse) {
+      const radius = 0.62 * fontSize
+      paintDisc(context, frame + radius, frame + pictureSide - radius, radius + 1, fill)
+      const house = figure(HOUSE_PATH, INK, 1.5 * radius)
+      context.drawImage(house.image, frame + radius / 4, frame + pictureSide - 1.8 * radius, house.width, house.height)
+    }
+
+    useLabelFont(context, fontSize)
     // A name is narrowed a little before it is cut.
     const nameWidth = frameWidth - 4
     context.fillText(
@@ -125,14 +156,7 @@ export function cardSprite({ meme, name, tickets, fill }: CardContent, pictureSi
       nameWidth
     )
 
-    const ticketWidth = context.measureText(tickets).width + 1.3 * fontSize
-    context.translate(frameWidth + overhang - ticketWidth, -overhang)
-    context.save()
-    context.scale(ticketWidth / 23, fontSize / 10)
-    context.translate(-0.5, -4.7)
-    paintShape(context, TICKET_PATH, GOLD, 0.7)
-    context.restore()
-    context.fillStyle = INK
-    context.fillText(tickets, ticketWidth / 2, 0.8 * fontSize)
+    context.translate(frameWidth + overhang - labelWidth(tickets, fontSize), -overhang)
+    paintLabel(context, tickets, fontSize, GOLD)
   })
 }

@@ -2,16 +2,20 @@
   import { describeProblem } from '#shared/contest/contestEntrants'
   import type { MatchResults } from '#shared/match/match'
   import { describeFailure, formatScore, rankMatch } from '#shared/match/matchRanking'
-  import { matchText } from '#app/i18n/agent/match'
   import { savedMatchText as text } from '#app/i18n/agent/savedMatch'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
-  import { avatarsOf } from '../entryAvatars.ts'
+  import { colouringOf, looksOf, MAX_COLOURED, ownEntryOf, type shapesOf } from '../entryLooks.ts'
+  import EntryName from '../EntryName.svelte'
+  import { scoreIn, tableOfStandings } from '../turnFacts.ts'
 
   /** Every entry of a match, with its score or with the reason why it has none. */
-  let {
-    results,
-    avatars = avatarsOf(results.entrants)
-  }: { results: MatchResults; avatars?: ReturnType<typeof avatarsOf> } = $props()
+  let { results, shapes }: { results: MatchResults; shapes?: ReturnType<typeof shapesOf> } = $props()
+  const { entrants } = $derived(results)
+  const standings = $derived(rankMatch(results))
+  const table = $derived(tableOfStandings(standings))
+  // The colours of a large field change from turn to turn, so any here would contradict the replay.
+  const colouring = $derived(entrants.length > MAX_COLOURED ? [] : colouringOf([table.scores], ownEntryOf(entrants)))
+  const looks = $derived(looksOf(entrants, colouring, shapes))
 </script>
 
 <table aria-label={text.ranking}>
@@ -21,19 +25,23 @@
     </tr>
   </thead>
   <tbody>
-    {#each rankMatch(results) as standing (standing.index)}
-      {const { mean, margin } = $derived(standing.score)}
+    {#each standings as standing (standing.index)}
+      {const { margin } = $derived(standing.score)}
       <tr>
         <td>{standing.rank}</td>
         <th scope="row">
-          <Avatar known={avatars[standing.index]!} />
-          <bdi>{matchText.nameOf(standing.entrant)}</bdi>
+          <Avatar known={looks[standing.index]!} />
+          <EntryName look={looks[standing.index]!} />
           {#if standing.problem}<span class="below small problem">{describeFailure(standing)}</span>{/if}
         </th>
         <td>
-          <strong>{formatScore(mean)}</strong>
+          <strong>{scoreIn(table, standing.index)}</strong>
           {#if margin !== null}<span class="muted small">± {formatScore(margin)}</span>{/if}
-          {#if standing.clearLead === false}<span class="below muted small">{text.close}</span>{/if}
+          {#if standing.isShared}
+            <span class="below muted small">{text.shared}</span>
+          {:else if standing.clearLead === false}
+            <span class="below muted small">{text.close}</span>
+          {/if}
         </td>
       </tr>
     {/each}
@@ -61,6 +69,9 @@
     color: var(--text);
     font-size: inherit;
     overflow-wrap: anywhere;
+    white-space: normal;
+  }
+  tbody th :global(.truncate) {
     white-space: normal;
   }
   .problem {

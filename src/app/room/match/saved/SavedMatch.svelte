@@ -1,15 +1,16 @@
 <script lang="ts">
   import { tableOf } from '#shared/contest/contestRanking'
-  import { MAX_MATCH_FILE_BYTES, parseMatchFile, type SavedMatch } from '#shared/match/matchFile'
+  import type { SavedMatch } from '#shared/match/matchFile'
   import { matchRecords } from '#shared/match/matchRanking'
   import { toCsv } from '#shared/text/csv'
-  import { plainTextOf } from '#shared/text/fileText'
   import { matchText } from '#app/i18n/agent/match'
   import { savedMatchText as text } from '#app/i18n/agent/savedMatch'
   import { pickedFiles } from '#app/ui/pickedFiles'
   import { saveFile } from '#app/ui/saveFile'
-  import { avatarsOf } from '../entryAvatars.ts'
+  import { ownEntryOf } from '../entryLooks.ts'
+  import MatchOutcome from '../MatchOutcome.svelte'
   import MatchViewer from '../MatchViewer.svelte'
+  import { readMatchFile } from '../readMatchFile.ts'
   import MatchRanking from './MatchRanking.svelte'
 
   /** Opens a saved match, and shows its replay and its ranking. No script in the file runs. */
@@ -17,21 +18,10 @@
   let isReading = $state(false)
   let failure = $state('')
 
-  /** @returns the match, or a sentence that says why the file is none */
-  async function read(file: File): Promise<SavedMatch | string> {
-    if (file.size > MAX_MATCH_FILE_BYTES) return text.tooLarge(file.name, MAX_MATCH_FILE_BYTES)
-    const bytes = await file.arrayBuffer().catch(() => null)
-    if (bytes === null) return text.unreadable(file.name)
-    const content = plainTextOf(file.name, bytes)
-    if (!content.ok) return content.message
-    const parsed = parseMatchFile(content.value)
-    return parsed.ok ? parsed.value : text.refused(file.name, parsed.detail)
-  }
-
   async function open([file]: readonly File[]) {
     if (file === undefined) return
     isReading = true
-    const match = await read(file)
+    const match = await readMatchFile(file)
     isReading = false
     failure = typeof match === 'string' ? match : ''
     if (typeof match !== 'string') opened = { fileName: file.name, match }
@@ -61,16 +51,11 @@
   {:else}
     {const { match } = $derived(opened)}
     {const replay = $derived(match.seeds[0]?.replay)}
-    {const own = $derived(match.entrants.findIndex(({ kind }) => kind === 'own' || kind === 'hand'))}
+    {const own = $derived(ownEntryOf(match.entrants))}
+    <p class="muted">{matchText.levels[match.settings.level ?? 1]}</p>
     {#if replay && match.entrants.length > 0}
       {#key match}
-        <MatchViewer
-          names={match.entrants.map(matchText.nameOf)}
-          avatars={avatarsOf(match.entrants)}
-          {replay}
-          follow={own < 0 ? null : own}
-          autoplay
-        />
+        <MatchViewer {match} {replay} follow={own} autoplay />
       {/key}
     {/if}
     <section class="card stack" aria-label={text.ranking}>
@@ -78,6 +63,7 @@
         <h2>{text.ranking}</h2>
         <button class="button" type="button" onclick={() => download(match)}>{text.download}</button>
       </div>
+      <MatchOutcome results={match} reader={own} />
       <p class="muted small">{text.covers(match.seeds.length, replay?.seed)}</p>
       <MatchRanking results={match} />
     </section>
@@ -86,7 +72,7 @@
 
 <style>
   div {
-    --map-size: max(20rem, 100dvh - 14.5rem);
+    --map-size: max(20rem, 100dvh - 16.5rem);
   }
   h1 {
     flex: 1;
