@@ -1,31 +1,20 @@
 /** Tests the match on the static page, with the real workers and script sandbox: by hand, by script and from a file. */
 import { readFile } from 'node:fs/promises'
-import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { audit } from '../support/axe.ts'
 import { fingerprintsOf, matchInNode } from '../support/matchCommand.ts'
+import { button, download, file, MATCH_MS, PHONE, reachTurn, standings } from '../support/matchPage.ts'
 import { tap } from '../support/pace.ts'
 import { openPage, showScreen } from '../support/page.ts'
 import { scaleTimeout } from '../support/wait.ts'
 import { withoutServer } from '../support/withoutServer.ts'
 
-/** The timeout for ten seeds. */
-const MATCH_MS = 120_000
-const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true }
 const FAILS_IN_LINE_3 = `export function decide({ match }) {
   if (match.turn < 4) return { social: { meme: { square: [9, 9] } } }
   return match.nothing.here
 }`
 
 const visit = withoutServer()
-const file = (name: string, text: string) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
-const standings = (page: Page) => page.getByRole('list', { name: 'Standings' }).getByRole('listitem')
-
-async function download(page: Page, name: string): Promise<string> {
-  const [saved] = await Promise.all([page.waitForEvent('download'), button(page, name).click()])
-  return readFile(await saved.path(), 'utf8')
-}
 
 interface Replay {
   turns: { entries: { meme: { square: number[] }; ally: number | null }[] }[]
@@ -40,26 +29,24 @@ it('is one tap from the front page, and is played by touch and by keyboard to a 
       await page.getByRole('heading', { name: 'Your agent, your memes, your allies.' }).waitFor()
       await page.getByRole('link', { name: 'Play a match' }).tap()
       const map = button(page, 'Place your meme')
-      const reachTurn = (turn: number) =>
-        page.getByText(`Turn ${turn} of 25`).waitFor({ timeout: scaleTimeout(MATCH_MS) })
       const box = (await map.boundingBox())!
       await map.tap({ position: { x: 12, y: box.height - 12 } })
-      await reachTurn(2)
+      await reachTurn(page, 2)
       await page.getByText('Each listener loves the nearest meme').waitFor()
 
       await page.getByLabel('Ally', { exact: true }).selectOption('Ask Idle')
       for (const key of ['Shift+ArrowRight', 'ArrowUp', 'Enter']) await map.press(key)
-      await reachTurn(3)
+      await reachTurn(page, 3)
       await map.press('Enter')
       await page.getByText('Idle has not accepted your offer').waitFor()
       await page.getByLabel('Ally', { exact: true }).selectOption('Ask Yes')
       for (let turn = 4; turn <= 25; turn++) {
-        await reachTurn(turn)
+        await reachTurn(page, turn)
         if (turn === 6) {
           await page.getByText('Yes is now your ally').waitFor()
           expect(await audit(page, 'a match by hand')).toEqual([])
         }
-        // These taps are quick enough to count as double taps. The result's link appears under the last one.
+        // These taps are quick enough to count as double taps. The result scrolls in under the last one.
         await (turn < 25 ? map.tap() : tap(map))
       }
 
@@ -77,6 +64,18 @@ it('is one tap from the front page, and is played by touch and by keyboard to a 
       ])
       expect([moves.at(-1)!.ally, seed!.entries[0]!.score.toFixed(2)]).toEqual([1, score])
       expect(await page.evaluate(() => window.quorumble!.status())).toBeNull()
+
+      expect(await result.innerText()).toMatch(/ won with \d\.\d\d\. .* beat you on (love|likes) \(/)
+      const picture = (await page.getByRole('img', { name: /^A map of tastes/ }).boundingBox())!
+      expect((await result.boundingBox())!.y).toBeGreaterThan(picture.y + picture.height)
+      const colours = await standings(page)
+        .locator('.row > svg .body')
+        .evaluateAll(shapes => shapes.map(shape => getComputedStyle(shape).fill))
+      expect(new Set(colours).size).toBe(7)
+      expect(await standings(page).getByRole('img', { name: 'house', exact: true }).count()).toBe(5)
+      await tap(button(page, 'Close the result'))
+      await result.waitFor({ state: 'detached' })
+      await tap(button(page, 'Show the result'))
       await tap(result.getByRole('link', { name: 'Let a script do this' }))
       await page.locator('.cm-content').getByText('Your agent. In each turn').waitFor()
     },
@@ -99,7 +98,7 @@ it('runs the starter with one key, as the command does, and then shows what an e
     await score.waitFor({ state: 'detached' })
     await showScreen(page, '#/agent')
     await finish()
-    expect(await score.innerText()).toMatch(/^\d\.\d\d\s+Next to beat: \w+, with \d\.\d\d/)
+    expect(await score.innerText()).toMatch(/^\d\.\d\d\s+Next to beat: .+ \(house\), with \d\.\d\d/)
     await page.getByRole('slider', { name: 'Turn' }).fill('3')
     await page.getByRole('region', { name: 'Log of You' }).getByRole('button', { name: 'Turn 3' }).waitFor()
     expect(await audit(page, 'a match by script')).toEqual([])
@@ -112,7 +111,7 @@ it('runs the starter with one key, as the command does, and then shows what an e
     await page.getByLabel('Import…').setInputFiles(file('mine.js', FAILS_IN_LINE_3))
     await page.getByText('You have changed your draft since this run.').waitFor()
     await button(page, 'Run the match').click()
-    await score.getByText(/^−\d\.\d\d since the last run/).waitFor({ timeout: scaleTimeout(MATCH_MS) })
+    await score.getByText(/^\s*[−+]\d\.\d\d on your previous version’s/).waitFor({ timeout: scaleTimeout(MATCH_MS) })
     await button(page, 'Stop').click()
     await page.getByText(/^Stopped after \d of 10 seeds/).waitFor()
     await page.getByRole('alert').getByText('In turn 4 of seed 1').waitFor()
@@ -139,6 +138,7 @@ it('opens a match that the command saved, with the same CSV, and says why anothe
       const ranking = page.getByRole('table', { name: 'Ranking' })
       await ranking.getByRole('row', { name: /bob.*line 3/ }).waitFor()
       await ranking.getByRole('row', { name: /cy.*did not play/ }).waitFor()
+      await page.getByText('Level 1', { exact: true }).waitFor()
       const rowsOf = (csv: string) => csv.trim().split(/\r?\n/)
       expect(rowsOf(await download(page, 'Download as CSV'))).toEqual(rowsOf(stdout))
 

@@ -119,10 +119,26 @@ describe('a class that holds a match', () => {
 
     await room.projector.waitForText(/The podium of round 1/, CLASS_MS)
     const podium = await room.projector.text()
+    expect(podium).toMatch(/won with|share first place/)
     for (const name of ['Wendy', 'Chen', 'Clara', '=1+<b>']) expect(podium).toContain(name)
     await room.photograph('match-3-podium')
 
     await room.teacher.click(/^Open the next round/)
     await room.projector.waitForText(/round 2[^]*4 entries so far/)
+  })
+
+  it('plays the next round on the level that the teacher chooses, on which the students practise too', async () => {
+    await room.teacher.waitForText(/Level 2 suits practice and not grades/)
+    await room.teacher.run(card => document.querySelector<HTMLElement>(`${card} input[value="2"]`)!.click(), MATCH_CARD)
+    await room.projector.waitForText(/round 2, with slow memes[^]*like a chess king/)
+    await phoneOf('Chen').waitForText(/The rules of level 2/)
+    await phoneOf('Wendy').waitForText(/it moves only one square a turn/)
+    await room.photograph('match-4-level')
+
+    await room.teacher.click(/^Close the entries and play/)
+    await room.projector.waitForText(/Turn [6-9] of 25[^]*Where a meme has been/, 2 * CLASS_MS)
+    await room.photograph('match-5-slow-replay')
+    await room.teacher.waitForText(/Ranking of round 2/)
+    expect(JSON.parse(await download(room.teacher, /^Save the match/))).toMatchObject({ settings: { level: 2 } })
   })
 })

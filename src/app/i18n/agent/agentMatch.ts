@@ -36,7 +36,7 @@ export const agentMatchText = {
   goTo: (line: number | null) => (line === null ? 'Open the script' : `Go to line ${line}`),
   fuel: {
     label: 'Fuel in each turn',
-    peak: (permille: number) => `peak ${percent(permille)}`,
+    peak: (permille: number) => `peak ${permille === 0 ? `under ${percent(1)}` : percent(permille)}`,
     title: 'Fuel',
     inTurn: (turn: number, permille: number) => `Turn ${turn}: ${percent(permille)}`,
     more: 'The turns of the first seed. A script that reaches the dashed line loses its turn.',

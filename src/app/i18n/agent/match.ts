@@ -43,7 +43,7 @@ export const matchText = {
       'Your first meme goes anywhere. After that it moves at most one square a turn, like a chess king.',
       'Your ally lends you as many tickets as its listeners lend it.',
       'You may change allies at any time, but never go back to one.',
-      'The crowds, their tickets and your score are as on level 1.'
+      'The crowds, their tickets and your score are as on level\u00a01.'
     ]
   },
   tastes: { left: 'Wholesome', right: 'Savage', top: 'Brainy', bottom: 'Silly' },
@@ -54,7 +54,7 @@ export const matchText = {
     label: 'How to read the map',
     listener: 'A listener loves the nearest meme and takes its colour. It likes the next.',
     ticket: 'Love lends ⅔ of a ticket, and a like ⅓. Tickets win blocks.',
-    ally: { 1: 'Allies lend each other a ticket.', 2: 'An ally lends as many tickets as its listeners lend it.' },
+    ally: { 1: 'Allies lend each other a ticket.', 2: 'An ally lends the tickets that are shown in its colour.' },
     trail: 'Where a meme has been.',
     house: 'A house agent.',
     grey: 'Entries outside the standings are grey.'

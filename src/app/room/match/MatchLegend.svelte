@@ -3,7 +3,7 @@
   import { matchText } from '../../i18n/agent/match.ts'
   import { GOLD, GREY } from '../../ui/drawing/things.ts'
   import type { EntryLook } from './entryLooks.ts'
-  import { HOUSE_PATH, LISTENER_PATH, TICKET_PATH } from './map/sprites.ts'
+  import { HOUSE_PATH, LISTENER_PATH, TICKET_PATH } from './map/shapes.ts'
 
   /** The rules of a match in the pictures of the map. */
   let { level, looks }: { level: MatchLevel; looks: readonly EntryLook[] } = $props()

@@ -40,7 +40,7 @@
   <span class="rank">{ranks[entry]}</span>
   <Avatar known={look} size="1.5em" eyes="open" />
   <span class="name">
-    <EntryName {look} />
+    <EntryName {look} isBesideMap />
     {#if ally}
       <span class="ally" role="img" aria-label={matchText.alliedWith(matchText.marked(ally), lent)}>
         <Avatar known={ally} size="1.2em" />

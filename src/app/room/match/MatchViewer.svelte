@@ -115,9 +115,10 @@
           {#each names as name, entry (entry)}<option value={entry}>{name}</option>{/each}
         </select>
       {/if}
-      <MatchLegend {level} {looks} />
+      {#if projector}<MatchLegend {level} {looks} />{/if}
     </div>
   </div>
+  {#if !projector}<MatchLegend {level} {looks} />{/if}
   {#if followed !== null && log.length > 0 && !projector}
     <MatchLog
       name={names[followed]!}

@@ -37,9 +37,12 @@
   })
 </script>
 
-<section class="card stack" aria-label={text.heading}>
+<section class={['card', 'stack', { levels: levelProgress.hasChoice }]} aria-label={text.heading}>
   {#if levelProgress.hasChoice}
-    <div><LevelChoice {level} onchoose={chosen => levelProgress.choose(chosen)} /></div>
+    <div class="flow">
+      <LevelChoice {level} onchoose={chosen => levelProgress.choose(chosen)} />
+      {#if results && isComplete && hasBeatenLevelOne(results, OWN)}<p class="small">{matchText.unlocked}</p>{/if}
+    </div>
   {/if}
   <header>
     {#if verdict}
@@ -89,14 +92,13 @@
       <MatchMap looks={[]} {level} turns={[]} />
       <div class="stack wide">
         <MatchRules {level} />
-        <p class="muted small">{text.lead}</p>
+        {#if match.field.kind !== 'saved'}<p class="muted small">{text.lead}</p>{/if}
       </div>
     </div>
   {/if}
   {#if results && isComplete}
     <div class="small">
       <MatchOutcome {results} reader={OWN} />
-      {#if hasBeatenLevelOne(results, OWN)}<p>{matchText.unlocked}</p>{/if}
     </div>
   {/if}
   <div>
@@ -129,6 +131,9 @@
   section {
     container-type: inline-size;
     --map-size: max(20rem, 100dvh - 17rem);
+  }
+  .levels {
+    --map-size: max(20rem, 100dvh - 20rem);
   }
   header {
     display: flex;

@@ -107,14 +107,14 @@
       </div>
     {/if}
     <MatchStandings {looks} {table} {level} {turn} follow={PLAYER} />
+    <p class="muted small">{matchText.scoreUnit}</p>
+    <MatchLegend {level} {looks} />
     {#if levelProgress.hasChoice}
       <div><LevelChoice {level} onchoose={chosen => levelProgress.choose(chosen)} /></div>
     {/if}
     {#if level === 2}
       <div class="card small"><MatchRules {level} /></div>
     {/if}
-    <p class="muted small">{matchText.scoreUnit}</p>
-    <MatchLegend {level} {looks} />
     <p class="flow small">
       <a href={TAB_HREFS.agent}>{text.toAgent}</a>
       <a href={SAVED_MATCH_HREF}>{matchText.open}</a>

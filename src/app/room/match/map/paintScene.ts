@@ -53,13 +53,13 @@ export function paintScene(context: Context, scene: Scene, time: number, isDark:
     }
   }
 
-  /** A trail thins out towards its oldest square. */
+  /** A trail thins out towards its oldest square. Grey ones would only be clutter. */
   function paintTrails(): void {
     context.lineCap = 'round'
-    for (const marker of scene.markers) {
+    context.globalAlpha = 0.75
+    for (const marker of scene.markers.filter(({ look }) => look.hasColour)) {
       const points = [...marker.trail, placeOf(marker)]
       context.strokeStyle = colourOf(marker)
-      context.globalAlpha = marker.look.hasColour ? 0.75 : 0.25
       for (let step = 1; step < points.length; step++) {
         context.lineWidth = unit * (0.15 + (0.35 * step) / points.length)
         strokeLine(context, points[step - 1]!, points[step]!)

@@ -3,7 +3,6 @@ import type { MatchLevel } from '#agent/script/tasteMap'
 import type { MatchTurn } from '#shared/match/match'
 import { supportOf } from '#shared/match/matchOutcome'
 import { matchText } from '#app/i18n/agent/match'
-import { between } from '#app/ui/drawing/marks'
 import type { Point } from '#app/ui/drawing/marks'
 import { GREY } from '#app/ui/drawing/things'
 import { MAX_COLOURED } from '../entryLooks.ts'
@@ -11,6 +10,7 @@ import type { EntryLook } from '../entryLooks.ts'
 import { orderOf, scoresAfter } from '../turnFacts.ts'
 import { bendOf, nudged, pointOf, squareWidth } from './geometry.ts'
 import { placeCards } from './placeCards.ts'
+import { placeLoan } from './placeLoan.ts'
 import { cardSprite, listenerSprite, loanSprite, markerSprite, ticketSprite } from './sprites.ts'
 import type { Sprite } from './sprites.ts'
 
@@ -60,8 +60,6 @@ interface Moment {
 
 /** The turns that a trail covers. Longer trails would tangle. */
 const TRAIL_TURNS = 10
-/** How far a loan's label is from the entry that receives it, in squares. This clears the arrows of a match by hand. */
-const LOAN_DISTANCE = 4.6
 /** A map that is narrower than this, in pixels, has room for fewer pictures. */
 const SMALL_MAP = 420
 
@@ -145,20 +143,12 @@ export class SceneBuilder {
   }
 
   #loans({ entries }: MatchTurn, [one, other]: readonly [Marker, Marker]): Scene['loans'] {
-    const unit = squareWidth(this.side)
     const bend = bendOf(one.to, other.to)
-    const length = Math.hypot(one.to[0] - other.to[0], one.to[1] - other.to[1]) / unit
-    const isShort = length < 3 * LOAN_DISTANCE
+    const fontSize = Math.max(10, Math.round(0.7 * squareWidth(this.side)))
     const loanTo = (receiver: Marker, lender: Marker): Scene['loans'] => {
       if (!receiver.isFeatured) return []
-      // A short curve has no room for two labels, so they continue it at its ends.
-      const along = ((isShort ? -0.75 : 1) * LOAN_DISTANCE) / Math.max(length, 0.01)
-      const onCurve = between(between(receiver.to, bend, along), between(bend, lender.to, along), along)
-      const [x, y] = isShort ? between(receiver.to, lender.to, along) : onCurve
-      const inside = (value: number): number => Math.max(2 * unit, Math.min(this.side - 2 * unit, value))
-      const tickets = matchText.tickets(entries[receiver.entry]!.lent ?? 0)
-      const sprite = loanSprite(tickets, lender.look.fill, Math.max(10, Math.round(0.7 * unit)))
-      return [{ centre: [inside(x), inside(y)], sprite }]
+      const sprite = loanSprite(matchText.tickets(entries[receiver.entry]!.lent ?? 0), lender.look.fill, fontSize)
+      return [{ centre: placeLoan(receiver.to, bend, lender.to, this.side), sprite }]
     }
     return [...loanTo(one, other), ...loanTo(other, one)]
   }

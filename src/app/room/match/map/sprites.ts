@@ -5,13 +5,10 @@ import type { Avatar } from '#app/session/avatars/avatars'
 import { GOLD } from '#app/ui/drawing/things'
 import { SANS } from '../../memes/font.ts'
 import { paintMeme } from '../../memes/memePainter.ts'
+import { HOUSE_PATH, LISTENER_PATH, TICKET_PATH } from './shapes.ts'
 
 const INK = '#16181f'
 const PAPER = '#fffefb'
-/** These shapes fill a box of 24 × 24. */
-export const LISTENER_PATH = 'M12 2a5 5 0 1 0 0 10 5 5 0 0 0 0-10ZM3.5 22c0-6 3.5-9 8.5-9s8.5 3 8.5 9Z'
-export const TICKET_PATH = 'M1 5h22v4.5a2.5 2.5 0 0 0 0 5V19H1v-4.5a2.5 2.5 0 0 0 0-5Z'
-export const HOUSE_PATH = 'M12 1 24 12H20.5V23H14.5V15H9.5V23H3.5V12H0Z'
 
 /** An image with its size in CSS pixels. */
 export interface Sprite {
@@ -100,7 +97,7 @@ function paintLabel(context: Context, text: string, fontSize: number, fill: stri
   context.fillText(text, width / 2, 0.8 * fontSize)
 }
 
-const labelWidth = (text: string, fontSize: number): number => (0.5 * text.length + 1.3) * fontSize
+const labelWidth = (text: string, fontSize: number): number => (0.56 * text.length + 1.3) * fontSize
 
 function useLabelFont(context: Context, fontSize: number): void {
   context.font = `700 ${fontSize}px ${SANS}`
