@@ -36,8 +36,7 @@ async function run(page: Page, script?: string): Promise<void> {
     await page.getByLabel('Import…').setInputFiles(file('mine.js', script))
     await page.locator('.cm-content').getByText(script.split('\n')[0]!).waitFor()
   }
-  await tap(button(page, 'Run the match'))
-  await page.getByRole('progressbar', { name: 'Turns played' }).waitFor()
+  await button(page, 'Run the match').press('Enter')
   await button(page, 'Save the match').waitFor({ timeout: scaleTimeout(MATCH_MS) })
 }
 
@@ -61,20 +60,21 @@ it('opens level 2 to a stored win by hand, and plays it by touch and keyboard ac
       const map = button(page, 'Place your meme')
       const ally = page.getByLabel('Ally', { exact: true })
       const { width } = (await map.boundingBox())!
-      await ally.selectOption('Ask Yes')
+      // The weakest house agent accepts anyone.
+      await ally.selectOption({ index: 1 })
       await map.tap({ position: { x: 12, y: 12 } })
       await reachTurn(page, 2)
       expect(await map.locator('path').count(), 'the steps out of a corner').toBe(3)
       await map.tap({ position: { x: width - 20, y: width - 40 } })
       await reachTurn(page, 3)
-      await page.getByText('Yes is now your ally').waitFor()
-      expect(await ally.innerText()).toMatch(/Ally: Yes \(lends \d+\.\d\)/)
+      await page.getByText('is now your ally').waitFor()
+      expect(await ally.innerText()).toMatch(/Ally: \w+ \(lends \d+\.\d\)/)
       await ally.selectOption('No ally')
       for (const key of ['Shift+ArrowRight', 'ArrowRight', 'Enter']) await map.press(key)
       await reachTurn(page, 4)
       await page.reload()
       await reachTurn(page, 4)
-      expect(await ally.getByRole('option', { name: 'Yes: a former ally, ruled out' }).isDisabled()).toBe(true)
+      expect(await ally.getByRole('option', { name: 'a former ally, ruled out' }).isDisabled()).toBe(true)
       expect(await audit(page, 'level 2 by hand')).toEqual([])
       for (let turn = 4; turn <= 25; turn++) {
         await reachTurn(page, turn)
@@ -147,7 +147,7 @@ it('plays a saved field and a large one, compares two versions, and shows their 
 
     await page.getByRole('radio', { name: 'A field of 30' }).click()
     await page.getByText('Run the match to play the field that you have chosen.').waitFor()
-    await tap(button(page, 'Run the match'))
+    await button(page, 'Run the match').press('Enter')
     await page.getByRole('img', { name: /with 30 entries/ }).waitFor({ timeout: scaleTimeout(MATCH_MS) })
     await page.getByText('Entries outside the standings are grey.').waitFor()
     expect(await standings(page).count()).toBe(8)

@@ -48,10 +48,15 @@
 
   /** The pressed button is about to disappear. */
   function startOver(load: (level: MatchLevel) => HandGame) {
-    open(load(level))
+    open(load(levelProgress.level))
     document.querySelector('h1')?.focus()
   }
   const restart = () => startOver(newHandGame)
+
+  function openLevelTwo() {
+    levelProgress.choose(2)
+    startOver(loadHandGame)
+  }
 
   $effect(() => {
     if (levelProgress.level !== level) open(loadHandGame(levelProgress.level))
@@ -93,7 +98,13 @@
   </div>
   <div class="side stack">
     {#if results !== null && !isResultClosed}
-      <HandResult {results} {table} onrestart={restart} onclose={() => (isResultClosed = true)} />
+      <HandResult
+        {results}
+        {table}
+        onrestart={restart}
+        onnextlevel={openLevelTwo}
+        onclose={() => (isResultClosed = true)}
+      />
     {:else}
       <div class="state">
         <p>

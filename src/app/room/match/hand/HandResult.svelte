@@ -4,7 +4,6 @@
   import { matchText } from '#app/i18n/agent/match'
   import { TAB_HREFS } from '#app/session/navigation/sections'
   import { hasBeatenLevelOne } from '../houseField.ts'
-  import { levelProgress } from '../levelProgress.svelte.ts'
   import MatchOutcome from '../MatchOutcome.svelte'
   import { saveMatch } from '../saveMatch.ts'
   import { scoreIn, type Table } from '../turnFacts.ts'
@@ -15,8 +14,10 @@
     results,
     table,
     onrestart,
+    onnextlevel,
     onclose
-  }: { results: MatchResults; table: Table; onrestart: () => void; onclose: () => void } = $props()
+  }: { results: MatchResults; table: Table; onrestart: () => void; onnextlevel: () => void; onclose: () => void } =
+    $props()
 
   function takeFocus(card: HTMLElement) {
     card.focus({ preventScroll: true })
@@ -40,7 +41,7 @@
   {#if hasBeatenLevelOne(results, PLAYER)}
     <p>
       {matchText.unlocked}
-      <button class="link" type="button" onclick={() => levelProgress.choose(2)}>{matchText.tryLevelTwo}</button>
+      <button class="link" type="button" onclick={onnextlevel}>{matchText.tryLevelTwo}</button>
     </p>
   {:else}
     <p class="muted">{text.nextStep}</p>
