@@ -60,8 +60,8 @@ it('opens level 2 to a stored win by hand, and plays it by touch and keyboard ac
       const map = button(page, 'Place your meme')
       const ally = page.getByLabel('Ally', { exact: true })
       const { width } = (await map.boundingBox())!
-      // The weakest house agent accepts anyone.
-      await ally.selectOption({ index: 1 })
+      // The second house agent accepts its first suitor.
+      await ally.selectOption({ index: 2 })
       await map.tap({ position: { x: 12, y: 12 } })
       await reachTurn(page, 2)
       expect(await map.locator('path').count(), 'the steps out of a corner').toBe(3)
