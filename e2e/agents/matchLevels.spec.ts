@@ -54,6 +54,7 @@ it('opens level 2 to a stored win by hand, and plays it by touch and keyboard ac
       await page.evaluate(game => sessionStorage.setItem('quorumble.work.handMatch', game), stored)
       await page.reload()
       await page.getByText(/^You won with/).waitFor({ timeout: scaleTimeout(MATCH_MS) })
+      await page.evaluate(() => sessionStorage.setItem('quorumble.work.slowHandMatch', '{"seed":1,"moves":[]}'))
       await tap(button(page, 'Try slow memes'))
       await page.getByRole('list', { name: 'The rules of level 2' }).waitFor()
 
@@ -95,9 +96,9 @@ it('opens level 2 to a script that beats the forecaster, and remembers that', ()
   visit('level 2 by script', async ({ url, context, pages }) => {
     const forecaster = await readFile('public/agents/forecaster.js', 'utf8')
     const allied = `// The forecaster with an ally
-${forecaster.replace('export function decide', 'function forecast')}
+${forecaster.replace('export function decide', 'function decideAlone')}
 export function decide(view) {
-  const decision = forecast(view)
+  const decision = decideAlone(view)
   const offer = view.match.entries.find(({ name }) => name === 'yes')?.key
   return { ...decision, social: { ...decision.social, offer } }
 }`
