@@ -25,8 +25,10 @@ const CLASS_APP = /app\/class\/apps\//
 const CLASS_MATCH = /ProjectedMatch\.svelte$/
 /** The class's page holds the projector view and the teacher's screen. No student downloads it. */
 const CLASS_PAGE = /ClassPage\.svelte$/
-/** The draft's match is measured together with the Agent screen, which loads before it. */
-const DRAFT_MATCH = /DraftMatchCard\.svelte$/
+/** The draft's match and contest are measured together with the Agent screen, which loads before them. */
+const DRAFT_MATCH = /(DraftMatchCard|ContestCard)\.svelte$/
+/** The Agent screen runs the draft's match, with its levels, fields and comparisons. */
+const AGENT = /AgentScreen\.svelte$/
 /** The Memes screen holds both the studio and the gallery. */
 const MEMES = /MemesScreen\.svelte$/
 /** The room's notices hold a student's class panel, with the forms for the code. */
@@ -35,12 +37,14 @@ const NOTICES = /Notices\.svelte$/
 function budgetOf(name: string) {
   if (EDITOR.test(name)) return '170 kB'
   if (WORKBENCH.test(name)) return '143 kB'
-  if (QUESTION_EDITOR.test(name) || CLASS_MATCH.test(name)) return '135 kB'
+  if (CLASS_MATCH.test(name)) return '141 kB'
+  if (QUESTION_EDITOR.test(name)) return '135 kB'
   if (LESSON.test(name)) return '120 kB'
   if (LAB_VIEW.test(name)) return '110 kB'
-  if (DRAFT_MATCH.test(name)) return '102 kB'
-  if (CLASS_APP.test(name)) return '107 kB'
-  if (MEMES.test(name) || NOTICES.test(name)) return '85 kB'
+  if (DRAFT_MATCH.test(name)) return '111 kB'
+  if (CLASS_APP.test(name)) return '108 kB'
+  if (NOTICES.test(name)) return '86 kB'
+  if (MEMES.test(name) || AGENT.test(name)) return '85 kB'
   return CLASS_PAGE.test(name) ? '95 kB' : '80 kB'
 }
 

@@ -330,9 +330,18 @@ export default {
     ),
     ...layer(
       'class-host',
-      'The host of a class may import only the node, agent, core, the bots, the shared code of a class and shared types.',
+      'The host of a class may import only the node, agent, core, the bots, the house agents’ names, the shared code of a class and shared types.',
       { path: '^src/classHost/' },
-      { to: ['^src/(classHost|node|agent|core)/', CAST, AGENT_LOOKUP, ...CLASSROOM], types: SHARED_TYPES }
+      {
+        to: [
+          '^src/(classHost|node|agent|core)/',
+          CAST,
+          AGENT_LOOKUP,
+          ...CLASSROOM,
+          '^src/shared/match/houseAgents[.]ts$'
+        ],
+        types: SHARED_TYPES
+      }
     ),
     ...folderOrder('src/classHost', ['.', 'runtime']),
     ...folderOrder('src/node', NODE_FOLDERS),

@@ -3,7 +3,6 @@
  * plays the match. An entry plays under a name that anyone may see, so no script learns a typed name.
  */
 import * as v from 'valibot'
-import { MATCH_LEVELS } from '#agent/script/tasteMap'
 import { Finite, Integer, RequestId } from '../parse.ts'
 
 /** The most characters of a name, a file's path or a trial's error that the host keeps. */
@@ -11,7 +10,7 @@ export const MAX_ENTRY_TEXT_LENGTH = 500
 const ShortText = v.pipe(v.string(), v.maxLength(MAX_ENTRY_TEXT_LENGTH, 'is too long'))
 
 /** Where it is left out, as in the stored match of 0.10.0, the level is 1. */
-export const Level = v.optional(v.picklist(MATCH_LEVELS), 1)
+export const Level = v.optional(v.picklist([1, 2]), 1)
 
 /** `label` says what was handed in, such as a preset's or a file's name. */
 export const HandIn = v.object({

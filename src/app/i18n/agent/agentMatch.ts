@@ -1,8 +1,9 @@
 /** Text for the match on the Agent screen. */
 import { isolate } from '#core/text/direction'
-import type { Field } from '../../room/agent/match/fields.ts'
 import { plural } from '../en.ts'
 import { percent } from '../format.ts'
+
+type NamedField = { kind: 'house' } | { kind: 'large'; size: number } | { kind: 'saved'; fileName: string }
 
 export const agentMatchText = {
   heading: 'Your draft’s match',
@@ -45,7 +46,7 @@ export const agentMatchText = {
   },
   field: {
     label: 'Field',
-    nameOf(field: Field): string {
+    nameOf(field: NamedField): string {
       if (field.kind === 'saved') return `The entries of ${isolate(field.fileName)}`
       return field.kind === 'house' ? 'The house agents' : `A field of ${field.size}`
     },
