@@ -1,93 +1,49 @@
 /**
- * Measures what skill is worth in a match. The seeds are drawn, so that no script can be tuned to them, and `--seed`
- * repeats a run.
+ * Measures what skill and friends are worth in a match. The seeds are drawn, so that no script can be tuned to them, and
+ * `--seed` repeats a run. `--job` selects one part, and `--seeds` replaces its number of seeds.
  */
 import { randomInt } from 'node:crypto'
-import { readFileSync } from 'node:fs'
-import { HOUSE_AGENTS } from '#agent/config/presets'
-import { IDLE_ENTRANT } from '#shared/contest/contest'
-import type { Entrant } from '#shared/contest/contest'
-import { estimate } from '#shared/contest/contestRanking'
-import { formatScore } from '#shared/match/matchRanking'
-import { DEFAULT_MATCH } from '#shared/match/rules'
-import { houseEntrant, runMatch } from '#shared/match/runMatch'
-import { openScriptsInProcess } from '#platform/sandbox/testing/inProcess'
-import { playSeed } from '#sim/match/match'
-import { formatRatio } from './report.ts'
+import { friendsAmongBrokers, friendsAmongHouse } from './match/friends.ts'
+import { openGames } from './match/games.ts'
+import type { Play } from './match/games.ts'
+import { levelOne } from './match/levelOne.ts'
+import { ideas, ideasAmongBrokers, ladder } from './match/slowMemes.ts'
 import type { Report, Row } from './report.ts'
 
-const sourceOf = (name: string): string => readFileSync(new URL(`../public/agents/${name}.js`, import.meta.url), 'utf8')
-const copies = (count: number, name: string, script = sourceOf(name)): Entrant[] =>
-  Array.from({ length: count }, () => houseEntrant(name, script))
-const mixed = (each: number): Entrant[] => HOUSE_AGENTS.flatMap(name => copies(each, name))
-
-/** Wraps a house agent. `change` is code that edits `social`, and sees `view`, `lord` and `friends`. */
-const scheming = (
-  base: string,
-  change: string
-): string => `${sourceOf(base).replace('export function decide', 'function base')}
-function decide(view) {
-  const decision = base(view), { social } = decision
-  const lord = view.match.entries.find(({ name }) => name === 'lord')
-  const friends = view.match.entries.filter(({ name }) => name === 'friend')
-  ${change}
-  return decision
-}`
-
-const ACCEPT = `social.answers = view.social.alliances.slice(0, 4).map(({ id }) => ({ alliance: id, accept: true }))`
-const OFFER = 'social.offer = lord.key'
-
-/** Four friends feed a copier, their lord. In every scheme, all four also offer it an alliance. */
-const SCHEMES: Record<string, { lord: string; friend: string }> = {
-  'only ally': { lord: ACCEPT, friend: scheming('copier', OFFER) },
-  'leave the map to it': { lord: ACCEPT, friend: scheming('copier', `${OFFER}; social.meme = null`) },
-  'fence it in': {
-    lord: `${ACCEPT}; const hit = view.match.listeners[0]?.love.square; if (hit) social.meme.square = hit`,
-    friend: scheming(
-      'copier',
-      `${OFFER}; const hit = view.match.listeners[0]?.love.square, i = friends.findIndex(({ key }) => key === view.me.key)
-      if (hit) social.meme.square = [hit[0] + [9, -9, 0, 0][i], hit[1] + [0, 0, 9, -9][i]]`
-    )
-  },
-  'hunt the trackers’ crowds': { lord: ACCEPT, friend: scheming('tracker', OFFER) }
+const JOBS: Record<string, (play: Play) => Promise<Row[]>> = {
+  'level-1': levelOne,
+  ladder,
+  ideas,
+  'ideas-among-brokers': ideasAmongBrokers,
+  friends: friendsAmongHouse,
+  'friends-among-brokers': friendsAmongBrokers
 }
 
-export async function match({ seed }: { seed?: string | undefined }): Promise<Report> {
-  const firstSeed = seed === undefined ? randomInt(1000, 1e9) : Number(seed)
-  const scripts = await openScriptsInProcess()
+/** Fewer seeds give no confidence interval. */
+const MIN_SEEDS = 5
+
+interface Flags {
+  job?: string | undefined
+  seed?: string | undefined
+  seeds?: string | undefined
+  sandbox?: boolean | undefined
+}
+
+export async function match({ job, seed, seeds, sandbox = false }: Flags): Promise<Report> {
+  if (job !== undefined && !Object.hasOwn(JOBS, job))
+    throw new Error(`Unknown job "${job}". Choose one of: ${Object.keys(JOBS).join(', ')}.`)
+  const firstSeed = seed === undefined ? randomInt(1000, 1e9) : wholeNumber('--seed', seed, 0)
+  const count = seeds === undefined ? null : wholeNumber('--seeds', seeds, MIN_SEEDS)
+  const play = await openGames({ firstSeed, seeds: count, sandbox })
   const rows: Row[] = []
-
-  /** Adds a row for each name, with the mean score of its copies. */
-  async function measure(title: string, field: Entrant[], seeds: number, names: readonly string[], base: string) {
-    const results = await runMatch(field, { ...DEFAULT_MATCH, firstSeed, seeds }, [job => playSeed(job, scripts)])
-    const problem = results.seeds.flatMap(({ entries }) => entries).find(each => each.problem !== null)?.problem
-    if (problem) throw new Error(`A script failed in seed ${problem.seed}: ${problem.message}`)
-    const scoreOf = (name: string) =>
-      estimate(
-        results.seeds.map(({ entries }) => {
-          const own = entries.filter((_, index) => field[index]!.name === name)
-          return estimate(own.map(({ score }) => score)).mean
-        })
-      )
-    for (const name of names) {
-      const { mean, margin } = scoreOf(name)
-      rows.push({
-        what: `${title}, ${seeds} seeds: ${name}`,
-        absolute: `${formatScore(mean)} ± ${formatScore(margin!)}`,
-        ratio: formatRatio(mean / scoreOf(base).mean)
-      })
-    }
+  for (const name of job === undefined ? Object.keys(JOBS) : [job]) {
+    console.error(`Measuring: ${name} …`)
+    rows.push(...(await JOBS[name]!(play)))
   }
+  return { title: `Scores in a match, from seed ${firstSeed}, with 95 % intervals`, ratioOf: 'compared', rows }
+}
 
-  await measure('6 entries', [...mixed(1), IDLE_ENTRANT], 100, HOUSE_AGENTS, 'copier')
-  await measure('30 entries', mixed(6), 12, HOUSE_AGENTS, 'copier')
-  await measure('100 entries', mixed(20), 6, HOUSE_AGENTS, 'copier')
-  const herd = [...copies(27, 'forecaster'), ...copies(2, 'tracker'), ...copies(1, 'copier')]
-  await measure('27 forecasters in 30', herd, 10, ['copier', 'tracker', 'forecaster'], 'copier')
-  for (const [name, { lord, friend }] of Object.entries(SCHEMES)) {
-    const friends = [...copies(1, 'lord', scheming('copier', lord)), ...copies(4, 'friend', friend)]
-    await measure(`friends ${name}, in 6`, [...friends, ...copies(1, 'tracker')], 20, ['lord', 'tracker'], 'lord')
-    await measure(`friends ${name}, in 20`, [...friends, ...mixed(3)], 8, ['lord', 'tracker'], 'lord')
-  }
-  return { title: `Scores in a match, from seed ${firstSeed}`, ratioOf: 'of the copier’s', rows }
+function wholeNumber(flag: string, text: string, least: number): number {
+  if (/^\d+$/.test(text) && Number(text) >= least) return Number(text)
+  throw new Error(`${flag} is "${text}". Give a whole number of at least ${least}.`)
 }

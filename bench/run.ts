@@ -56,8 +56,11 @@ const { values } = parseFlags({
     // The departed visitors in the old-room benchmark, and the blocks in each of its measurements.
     visitors: { type: 'string' },
     blocks: { type: 'string' },
-    // The only part of the rooms benchmark to run.
+    // The only part of the rooms benchmark or of the match benchmark to run.
     job: { type: 'string' },
+    // The number of seeds for each field of the match benchmark, and whether all of them are played in the sandbox.
+    seeds: { type: 'string' },
+    sandbox: { type: 'boolean' },
     // The remaining options are those of the testnet benchmark.
     tools: { type: 'string' },
     'install-tools': { type: 'boolean' },
