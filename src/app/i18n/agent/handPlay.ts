@@ -18,7 +18,7 @@ export const handText = {
       'Place your first meme anywhere, but choose well. After that it moves only one square a turn.',
       'Tap in a direction to take one step, or tap your meme to stay.',
       'You cannot catch a crowd. Walk to where one will pass in a few turns.',
-      'An ally lends you as many tickets as its listeners lend it. You may change allies, but never go back to one.'
+      'An ally lends you half as many tickets as its listeners lend it. You may change allies, but never go back to one.'
     ]
   },
   findAlly: {

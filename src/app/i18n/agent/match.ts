@@ -41,7 +41,7 @@ export const matchText = {
     ],
     2: [
       'Your first meme goes anywhere. After that it moves at most one square a turn, like a chess king.',
-      'Your ally lends you as many tickets as its listeners lend it.',
+      'Your ally lends you half as many tickets as its listeners lend it.',
       'You may change allies at any time, but never go back to one.',
       'The crowds, their tickets and your score are as on level\u00a01.'
     ]

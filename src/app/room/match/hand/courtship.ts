@@ -2,12 +2,13 @@
 import type { MatchLevel } from '#agent/script/tasteMap'
 import type { MatchTurn } from '#shared/match/match'
 import { supportOf } from '#shared/match/matchOutcome'
+import { TICKETS_PER_LOAN } from '#shared/match/rules'
 
 export interface Candidate {
   readonly entry: number
   /** A `suitor` has offered an alliance, and a `former` ally is ruled out. */
   readonly standing: 'ally' | 'suitor' | 'other' | 'former'
-  /** The tickets that its listeners lent it in the last turn. Null on level 1, where every ally lends one. */
+  /** The tickets that it would have lent an ally in the last turn. Null on level 1, where every ally lends one. */
   readonly lends: number | null
 }
 
@@ -28,6 +29,6 @@ export function candidatesFor(
   return others.map(entry => ({
     entry,
     standing: standingOf(entry),
-    lends: level === 2 && last !== undefined ? supportOf(last, entry).fromListeners : null
+    lends: level === 2 && last !== undefined ? supportOf(last, entry).fromListeners / TICKETS_PER_LOAN : null
   }))
 }

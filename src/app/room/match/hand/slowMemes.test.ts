@@ -41,9 +41,9 @@ it('steps in the direction of a press, and stays for a press on the meme', () =>
 it('tells what each entry would lend, who is courting and who is ruled out', () => {
   const turns = [turnWith(2), turnWith(3, 1)]
   expect(candidatesFor(turns, 4, 0, 2)).toEqual([
-    { entry: 1, standing: 'suitor', lends: 2 },
+    { entry: 1, standing: 'suitor', lends: 1 },
     { entry: 2, standing: 'former', lends: 0 },
-    { entry: 3, standing: 'ally', lends: 1 }
+    { entry: 3, standing: 'ally', lends: 0.5 }
   ])
   expect(candidatesFor(turns, 4, 0, 1)[1]).toEqual({ entry: 2, standing: 'other', lends: null })
 })
@@ -51,6 +51,6 @@ it('tells what each entry would lend, who is courting and who is ruled out', () 
 it('points out a suitor only if it lends more than the present ally', () => {
   const advice = (ally: number, suitor: number) =>
     adviceFor({ level: 2, turns: Array(8).fill(turnWith(ally, suitor)), wanted: ally }, NAMES, 0)
-  expect(advice(3, 1)).toMatch(/^Ann is courting you, and would have lent you 2\.0 tickets/)
+  expect(advice(3, 1)).toMatch(/^Ann is courting you, and would have lent you 1\.0 tickets/)
   expect(advice(1, 3)).toMatch(/Walk towards a crowd’s path/)
 })
