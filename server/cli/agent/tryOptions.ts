@@ -23,7 +23,7 @@ const TRY_FLAGS = {
   new: { value: '<file>', help: 'write a starter script and its types, and play nothing' },
   watch: { help: 'play again whenever a file is saved, and compare with the previous version' },
   compare: { value: '<file>', help: 'also play this earlier version of your agent, and say which is better' },
-  level: { value: '<n>', help: '1, or 2 for slow memes and allies that lend what they win (default: 1)' },
+  level: { value: '<n>', help: '1, or 2 for slow memes, where a strong ally lends more (default: 1)' },
   field: { value: '<n>', help: `add house agents until the match has this many entries, at most ${MAX_ENTRANTS}` },
   log: { help: 'print what your script logged in the first seed, and its fuel in each turn' },
   turn: { value: '<n>', help: 'print your script’s view, log, decision and fuel in this turn of the first seed' },
