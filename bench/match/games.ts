@@ -7,8 +7,8 @@ import type { MatchResults, SeedJob, SeedResult } from '#shared/match/match'
 import { DEFAULT_MATCH } from '#shared/match/rules'
 import { houseEntrant, runMatch } from '#shared/match/runMatch'
 import { openScriptsInProcess } from '#platform/sandbox/testing/inProcess'
+import { nativeScripts } from '#platform/sandbox/testing/nativeScripts'
 import { playSeed } from '#sim/match/match'
-import { nativeScripts } from '#sim/match/testing/nativeScripts'
 
 /** Every field plays the same seeds, and an entry's seat and random numbers follow from its index in the field. */
 export type Play = (field: readonly Entrant[], level: MatchLevel, seeds: number) => Promise<MatchResults>

@@ -7,8 +7,8 @@ import { houseAgentsOf } from '#shared/match/houseAgents'
 import { DEFAULT_MATCH } from '#shared/match/rules'
 import { houseEntrant, runMatch } from '#shared/match/runMatch'
 import { openScriptsInProcess } from '#platform/sandbox/testing/inProcess'
+import { nativeScripts } from '#platform/sandbox/testing/nativeScripts'
 import { playSeed } from './match.ts'
-import { nativeScripts } from './testing/nativeScripts.ts'
 
 const readAgent = file => readFileSync(new URL(`../../../public/agents/${file}`, import.meta.url), 'utf8')
 const HOUSE = houseAgentsOf(2).map(({ name, file }) => houseEntrant(name, readAgent(file)))

@@ -10,7 +10,7 @@ type Decide = (view: ScriptView) => unknown
 
 let state = 0
 
-/** Seeds and steps the generator as src/platform/sandbox does. */
+/** Seeds and steps the generator as guest.ts and prelude.ts do. */
 function seedRandom({ me, head }: ScriptView): void {
   state = 0x811c9dc5
   for (const letter of me.key + head.hash) state = ((state ^ letter.charCodeAt(0)) * 0x01000193) >>> 0
