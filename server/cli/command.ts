@@ -7,7 +7,7 @@ import { surviveClosedPipe } from '#platform/server/output'
 import { suggestion, withoutPassword } from '#platform/server/argumentErrors'
 import { reportConsumedFlag } from './options/flags.ts'
 import { StartError } from '../startError.ts'
-import { exitOnStartError, run } from './run.ts'
+import { exitOnStartError } from './process/exitOnStartError.ts'
 import { endWithParent, runUntilShutdown } from './process/shutdown.ts'
 import { DIST } from '../packageFiles.ts'
 import { runtimeObstacle } from '../library/environment/otherRuntimes.ts'
@@ -87,6 +87,7 @@ async function server(): Promise<void> {
       `Unknown command "${withoutPassword(command)}".${suggestion(command, [...COMMANDS.keys(), '--help', '--version'])} Run "quorumble --help" for the list of commands.`
     )
   if (command === '--help' || command === '-h') console.log(COMMANDS_HELP)
+  const { run } = await import('./run.ts')
   await run(async (...args) => (await import('../room/openNode.ts')).openNode(...args), userFolder())
 }
 

@@ -7,6 +7,7 @@ import { warnOfIgnoredVariables } from './options/ignoredVariables.ts'
 import { readOptions } from './options/options.ts'
 import { DEFAULT_DATA_DIRECTORY, HELP, SERVER_FLAGS } from './options/serverFlags.ts'
 import { readVariable } from './options/variables.ts'
+import { exitOnStartError } from './process/exitOnStartError.ts'
 import { onShutdown, runUntilShutdown } from './process/shutdown.ts'
 import { checkHealth, withRecordedAddress } from '../listener/serverContact.ts'
 import { StartError } from '../startError.ts'
@@ -17,7 +18,7 @@ import { printSecretLink } from './terminal/secretLink.ts'
 import { addressChange, banner } from './terminal/terminal.ts'
 import type { Terminal } from './terminal/terminal.ts'
 import { version } from '../packageFiles.ts'
-import { printError, printLine } from '#platform/server/output'
+import { printLine } from '#platform/server/output'
 
 /**
  * Starts the server, which runs until the process receives a signal, or runs a one-off command such
@@ -57,15 +58,4 @@ export async function run(openNode: OpenNode, dataDirectory: string | null = DEF
     if (options.iceServers?.length) console.log(iceServerNotice(options.iceServers))
     server.address.onChange(address => console.log(addressChange(address, terminal())))
   })
-}
-
-/** Runs `work`. If it throws a StartError, prints the message to stderr and exits with code 1. */
-export async function exitOnStartError(work: () => Promise<void>): Promise<void> {
-  try {
-    await work()
-  } catch (error) {
-    if (!(error instanceof StartError)) throw error
-    printError(error.message)
-    process.exit(1)
-  }
 }

@@ -15,10 +15,12 @@ import { playSeed } from '#sim/match/match'
 import { StartError } from '../startError.ts'
 import type { MatchNote } from './matchService.ts'
 
-/** The processor time after which the turns so far show the match's pace, and no longer the warming up of the code. */
-const WARM_UP_MS = 700
-/** Further threads start only if this much work is left, because each takes about half a second to load and warm up. */
-const WORTH_THREADS_MS = 2000
+/** The most that starting a thread is taken to cost. This one may also have read a large archive before the match. */
+const MAX_START_MS = 1000
+/** After the time of this many starts, the turns so far show the match's pace, and no longer the warming up of the code. */
+const STARTS_TO_WARM_UP = 3
+/** Further threads start only if the work that is left takes as long as this many starts. */
+const STARTS_WORTH_THREADS = 15
 
 export interface MatchThreads extends AsyncDisposable {
   readonly lanes: readonly Lane[]
@@ -31,6 +33,7 @@ interface WaitingSeed extends PromiseWithResolvers<SeedResult> {
 /** @param onTurn is called after each turn of any lane */
 export function openMatchThreads(seeds: number, onTurn: () => void): MatchThreads {
   const laneCount = Math.min(seeds, availableParallelism())
+  const startMs = Math.min(processorMs(), MAX_START_MS)
   const scripts = openLocalScripts(setImmediate)
   const waiting: WaitingSeed[] = []
   const workers: Worker[] = []
@@ -43,14 +46,19 @@ export function openMatchThreads(seeds: number, onTurn: () => void): MatchThread
       onTurn()
       const spentMs = processorMs() - pace.startedAt
       const turnsLeft = seeds * turnsIn(job.blocks) - ++pace.turns
-      const isLong = spentMs > WARM_UP_MS && (spentMs / pace.turns) * turnsLeft > WORTH_THREADS_MS
-      // If the system refuses a thread, the others play on.
-      if (isLong && !hasAskedForWorkers) startWorkers().catch(assign)
+      const leftMs = (spentMs / pace.turns) * turnsLeft
+      const isLong = spentMs > STARTS_TO_WARM_UP * startMs && leftMs > STARTS_WORTH_THREADS * startMs
+      if (isLong) addWorkers()
     })
   const idle = [playHere]
 
-  async function startWorkers(): Promise<void> {
+  function addWorkers(): void {
+    // If the system refuses a thread, the others play on.
+    if (!hasAskedForWorkers) startWorkers().catch(assign)
     hasAskedForWorkers = true
+  }
+
+  async function startWorkers(): Promise<void> {
     const workerData = await compileInterpreter()
     while (!isClosed && workers.length < laneCount - 1) {
       const worker = new Worker(new URL('./matchService.ts', import.meta.url), { execArgv: [], workerData })
@@ -84,7 +92,11 @@ export function openMatchThreads(seeds: number, onTurn: () => void): MatchThread
 
   const enqueue: Lane = job => {
     // A match starts with its first seed, the only one that is recorded.
-    if (job.records) pace = { turns: 0, startedAt: processorMs() }
+    if (job.records) {
+      // An author who plays a second match will play more.
+      if (pace.turns > 0) addWorkers()
+      pace = { turns: 0, startedAt: processorMs() }
+    }
     const seed = { job, ...Promise.withResolvers<SeedResult>() }
     waiting.push(seed)
     assign()

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { readAgentOptions } from './agentCommand.ts'
-import { exitOnStartError } from '../run.ts'
+import { exitOnStartError } from '../process/exitOnStartError.ts'
 
 let folder = ''
 beforeAll(async () => {

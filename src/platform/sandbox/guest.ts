@@ -10,6 +10,7 @@ import { FUEL_STEPS, NO_FUEL_USED, STEPS_PER_CHECK } from './fuel.ts'
 import type { FuelUse } from './fuel.ts'
 import { INTRINSICS, STACK_READER } from './interpreter.ts'
 import type { MeteredQuickJs } from './interpreter.ts'
+import { jsonOfList } from './packedView.ts'
 import type { PackedView } from './packedView.ts'
 import { MAX_OUTPUT_LINE_LENGTH, MAX_OUTPUT_LINES, PRELUDE } from './prelude.ts'
 import type { Thrown } from './scriptFailure.ts'
@@ -20,6 +21,8 @@ export interface GuestState {
   readonly fuel: FuelUse
   readonly output: readonly string[]
 }
+
+type HostFunction = (value: QuickJSHandle) => QuickJSHandle | undefined
 
 export class Guest {
   readonly quickJs: MeteredQuickJs
@@ -66,16 +69,29 @@ export class Guest {
 
   #hostFunctions(): QuickJSHandle[] {
     const { context } = this
-    const fetchList = (index: QuickJSHandle) => context.newString(this.view?.lists[context.getNumber(index)] ?? '')
+    const fetchList = (index: QuickJSHandle) =>
+      context.newString(jsonOfList(this.view!.lists[context.getNumber(index)]!))
     const fetchSeed = () => {
       this.hasDrawn = true
       return context.newNumber(hashOf(this.view?.seed ?? ''))
     }
     const print = (text: QuickJSHandle) => void this.output.push(lineOf(context.getString(text), this.output.length))
-    const functions = [fetchList, fetchSeed, print].map(each => context.newFunction('', each))
+    const functions = [fetchList, fetchSeed, print].map(each => context.newFunction('', this.#unlessFull(each)))
     // A garbage collection that starts inside an interrupted one counts references twice, and must not free these.
     for (const each of functions) each.dup().dup()
     return functions
+  }
+
+  /** The library would try to hand a failed allocation to the script, which is stopped as soon as the host returns. */
+  #unlessFull(work: HostFunction): HostFunction {
+    return value => {
+      try {
+        return work(value)
+      } catch (error) {
+        if (!this.quickJs.memory.isExhausted) throw error
+        return undefined
+      }
+    }
   }
 
   get isOutOfSteps(): boolean {

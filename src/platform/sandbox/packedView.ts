@@ -7,33 +7,39 @@ import type { ScriptView } from '#agent/script/view'
 export interface PackedView {
   /** The seed of `Math.random`. A dry run gives the same result as the real run, and each agent has its own numbers. */
   readonly seed: string
-  /** The JSON of the view with its lists emptied, and of the place of each list. */
+  /** The JSON of the view without its lists, and of the place of each list. */
   readonly header: string
-  /** The JSON of each list. */
-  readonly lists: readonly string[]
+  readonly lists: readonly (readonly unknown[])[]
+}
+
+export function packView(view: ScriptView): PackedView {
+  const places: [section: string | null, key: string][] = []
+  const lists: unknown[][] = []
+  function withoutLists(object: object, section: string | null): object {
+    const copy: Record<string, unknown> = { ...object }
+    for (const key in copy) {
+      const value = copy[key]
+      if (key === 'memory' || typeof value !== 'object' || value === null) continue
+      if (!Array.isArray(value)) copy[key] = section === null ? withoutLists(value, key) : value
+      else if (value.length > 0) {
+        places.push([section, key])
+        lists.push(value)
+        copy[key] = 0
+      }
+    }
+    return copy
+  }
+  const emptied = withoutLists(view, null)
+  return { seed: seedOf(view), header: JSON.stringify([emptied, places]), lists }
 }
 
 /** The agents of a match share most lists, which are then converted once. */
 const texts = new WeakMap<readonly unknown[], string>()
 
-export function packView(view: ScriptView): PackedView {
-  const places: [section: string | null, key: string, length: number][] = []
-  const lists: string[] = []
-  const withoutLists = (object: object, section: string | null): object =>
-    Object.fromEntries(
-      Object.entries(object).map(([key, value]: [string, unknown]) => {
-        if (key === 'memory' || typeof value !== 'object' || value === null) return [key, value]
-        if (!Array.isArray(value)) return [key, section === null ? withoutLists(value, key) : value]
-        if (value.length === 0) return [key, value]
-        const text = texts.get(value) ?? JSON.stringify(value)
-        texts.set(value, text)
-        places.push([section, key, text.length])
-        lists.push(text)
-        return [key, []]
-      })
-    )
-  const emptied = withoutLists(view, null)
-  return { seed: seedOf(view), header: JSON.stringify([emptied, places]), lists }
+export function jsonOfList(list: readonly unknown[]): string {
+  const text = texts.get(list) ?? JSON.stringify(list)
+  texts.set(list, text)
+  return text
 }
 
 /** The lab's custom rules run for no agent, so their view has only the head. */

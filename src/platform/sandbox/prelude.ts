@@ -9,8 +9,6 @@ export const MAX_ANSWER_LENGTH = 32_768
 export const MAX_OUTPUT_LINES = 10
 /** A line that a script logs is truncated to this many characters. */
 export const MAX_OUTPUT_LINE_LENGTH = 500
-/** The host does not check whether its allocations succeed, so the guest first makes sure that there is this much room. */
-const BYTES_PER_FETCHED_CHARACTER = 8
 
 /**
  * Runs before any script and captures the built-ins that the host needs, so that a script cannot tamper with them. It is
@@ -23,7 +21,7 @@ const BYTES_PER_FETCHED_CHARACTER = 8
  */
 export const PRELUDE = `((fetchList, fetchSeed, print) => {
   const { parse, stringify } = JSON, { defineProperty, getPrototypeOf, keys, prototype } = Object, { isArray } = Array
-  const { isFinite } = Number, { toStringTag } = Symbol, Refusal = TypeError, Bytes = ArrayBuffer, global = globalThis
+  const { isFinite } = Number, { toStringTag } = Symbol, Refusal = TypeError, global = globalThis
 
   // Returns the path to the first value that JSON would change and what that value is, or undefined.
   const flawIn = value => {
@@ -61,15 +59,11 @@ export const PRELUDE = `((fetchList, fetchSeed, print) => {
     return state / 4294967296
   }
 
-  const addList = (owner, key, length, index) => {
+  const addList = (owner, key, index) => {
     let list
     defineProperty(owner, key, {
       __proto__: null,
-      get() {
-        if (list !== undefined) return list
-        new Bytes(${BYTES_PER_FETCHED_CHARACTER} * length)
-        return (list = parse(fetchList(index)))
-      },
+      get: () => (list !== undefined ? list : (list = parse(fetchList(index)))),
       set(value) { list = value }
     })
   }
@@ -81,8 +75,8 @@ export const PRELUDE = `((fetchList, fetchSeed, print) => {
     call(decide, header) {
       const { 0: view, 1: places } = parse(header), hadMemory = view.memory !== null
       for (let i = 0; i < places.length; i++) {
-        const { 0: section, 1: key, 2: length } = places[i]
-        addList(section === null ? view : view[section], key, length, i)
+        const { 0: section, 1: key } = places[i]
+        addList(section === null ? view : view[section], key, i)
       }
       const result = decide(view), kind = result?.[toStringTag]
       if (kind === 'Promise' || kind === 'Generator' || kind === 'AsyncGenerator') return false
