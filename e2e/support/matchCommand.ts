@@ -1,5 +1,6 @@
 /** Runs `quorumble try`, for comparison with a match on the page. */
 import { execFile } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -9,9 +10,14 @@ import { programFile } from '#scripts/build/testPrograms'
  * @param files the texts of the files to give to the command, by name
  * @returns what it printed, and the text of the match that it saved
  */
-export async function matchInNode(
+export const matchInNode = (files: Record<string, string>, ...flags: string[]) =>
+  watchedMatchInNode(files, flags, () => undefined)
+
+/** Does the same, and passes the command's process to `watch`. */
+export async function watchedMatchInNode(
   files: Record<string, string>,
-  ...flags: string[]
+  flags: readonly string[],
+  watch: (child: ChildProcess) => void
 ): Promise<{ stdout: string; saved: string }> {
   const cwd = await mkdtemp(join(tmpdir(), 'quorumble-match-'))
   try {
@@ -19,7 +25,7 @@ export async function matchInNode(
     const args = [await programFile('command'), 'try', ...Object.keys(files), ...flags, '--save', 'saved.json']
     // An entry that fails makes the exit code 1, and the match is saved all the same.
     const stdout = await new Promise<string>(resolve =>
-      execFile(process.execPath, args, { cwd }, (_, out) => resolve(out))
+      watch(execFile(process.execPath, args, { cwd }, (_, out) => resolve(out)))
     )
     return { stdout, saved: await readFile(join(cwd, 'saved.json'), 'utf8') }
   } finally {

@@ -4,6 +4,8 @@ import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-e
 import releaseSync from '@jitl/quickjs-wasmfile-release-sync'
 import { BoundedMemory } from './boundedMemory.ts'
 import type { Allocator, MemoryImage } from './boundedMemory.ts'
+import { copyAsciiQuickly } from './fastText.ts'
+import type { TextCopier } from './fastText.ts'
 import { chargeHostCall, FUEL_TICKS, HOST_CREDIT, STEPS_PER_CHECK, TICKS_PER_STEP } from './fuel.ts'
 import type { Counters } from './fuel.ts'
 import { interpreterCode } from './interpreterCode.ts'
@@ -125,7 +127,7 @@ export async function openQuickJs(maxDepth: number, code?: WasmModule): Promise<
   const compiledCode = code ?? (await compileInterpreter())
   const memory = new BoundedMemory()
   let counters!: Counters
-  let allocator!: Allocator
+  let emscripten!: Allocator & TextCopier
   let isReady = false
   const metered =
     (host: (...values: unknown[]) => unknown) =>
@@ -150,7 +152,7 @@ export async function openQuickJs(maxDepth: number, code?: WasmModule): Promise<
           })
           .catch(reject)
       },
-      postRun: (exports: Allocator) => (allocator = exports),
+      postRun: (loaded: typeof emscripten) => (emscripten = loaded),
       // A failed assertion in QuickJS is reported as the script's error.
       printErr: () => undefined
     }
@@ -158,7 +160,8 @@ export async function openQuickJs(maxDepth: number, code?: WasmModule): Promise<
     const variant = newVariant(releaseSync, { wasmMemory: memory.wasmMemory, emscriptenModule } as never)
     newQuickJSWASMModuleFromVariant(variant).then(resolve, reject)
   })
-  memory.limitHeap(allocator, counters.stackPointer.value)
+  copyAsciiQuickly(emscripten, memory.wasmMemory.buffer)
+  memory.limitHeap(emscripten, counters.stackPointer.value)
   isReady = true
   return new MeteredQuickJs(module, memory, counters, maxDepth)
 }
