@@ -21,7 +21,7 @@ const tricks = [
   () => eval('{'.repeat(30000)),
   () => { let p = {}; for (let i = 0; i < 30000; i++) p = new Proxy(p, {}); Object.keys(p) },
   () => { const a = []; a[0] = a; a.flat(Infinity) },
-  () => { const depth = n => n && 1 + depth(n - 1); return depth(1024) },
+  () => { const depth = n => n && 1 + depth(n - 1); return depth(600) },
   () => new Uint8Array(new Float64Array([0 / 0, Math.sqrt(-1), -(Infinity - Infinity)]).buffer),
   () => noise.toSorted().reduce((sum, x) => sum + Math.exp(x) + Math.atan2(x, 3), 0)
 ]

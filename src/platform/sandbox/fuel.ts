@@ -17,8 +17,9 @@ export const FUEL_TICKS = 240_000_000
  */
 export const TICKS_PER_STEP = 80
 /**
- * How much of the engine's stack a call may use: enough for 1,040 plain nested calls, or 200 through callbacks. The
- * smallest stack that was measured, that of a worker in Chromium, holds a sixth more.
+ * How much of the engine's stack a call may use: enough for 600 plain nested calls, or 170 through callbacks. The
+ * smallest stack that was measured, that of a worker in Chromium, holds a third more. Measure it after a match, because
+ * frames grow by half once the engine has optimised the interpreter.
  */
 export const MAX_DEPTH = 10_500
 /** The ticks that a call from the interpreter to the host costs, beyond what the host does in the interpreter. */

@@ -19,10 +19,10 @@ const SLOW_PASS_TICKS = 5
 /** A function of this size has a large frame on the engine's stack, and does enough that counting it costs little. */
 const LARGE_BODY_BYTES = 1000
 /**
- * The engine's stack that a guarded call stands for, in units of about 40 bytes in V8. It includes the unguarded calls
+ * The engine's stack that a guarded call stands for, in units of about 36 bytes in V8. It includes the unguarded calls
  * that lead to it. The largest function runs a `script`, and built-ins and operators reach it through a `callback`.
  */
-const FRAME_WEIGHTS = { script: 10, callback: 16, recursive: 7, large: 2 }
+const FRAME_WEIGHTS = { script: 17, callback: 10, recursive: 8, large: 3 }
 /** Copying 2⁴ bytes takes about as long as a pass of a short loop. */
 const LOG_BYTES_PER_TICK = 4
 /** Both allowances start at the largest 32-bit integer, so that the module can set itself up. */
