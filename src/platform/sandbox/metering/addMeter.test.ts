@@ -20,20 +20,22 @@ function meteredFunction(...code: number[]) {
   return { f, ticks, depth }
 }
 
+/** The ticks for entering the function. */
+const CALL = 1
 const ARGUMENT = [0x20, 0]
 const ONE_LESS = [...ARGUMENT, ...constant(1), 0x6b]
 
 it('charges each pass of a loop, and traps when the ticks are used up', () => {
   const { f, ticks } = meteredFunction(0x03, 0x40, ...ONE_LESS, 0x22, 0, 0x0d, 0, 0x0b)
   f(300)
-  expect(ticks.value).toBe(700)
+  expect(ticks.value).toBe(1000 - CALL - 300)
   expect(() => f(701)).toThrow(WebAssembly.RuntimeError)
 })
 
 it('charges a fill by its length', () => {
   const { f, ticks } = meteredFunction(...constant(0), ...constant(0), ...ARGUMENT, 0xfc, 0x0b, 0)
   f(1600)
-  expect(ticks.value).toBe(900)
+  expect(ticks.value).toBe(1000 - CALL - 100)
 })
 
 it.each([
