@@ -19,6 +19,12 @@ interface Saved {
 
 const SLOW_MEMES = 'Level 2: slow memes'
 const POSTER = 'function decide() { return { social: { meme: { square: [16, 16] } } } }'
+/** It places a meme unless it is idle, and uses fuel in its third turn. */
+const worker = (steps: number, isIdle: boolean) => `// ${steps} steps
+function decide({ match }) {
+  if (match.turn === 3) for (let step = 0; step < ${steps}; step++);
+  return ${isIdle} ? {} : { social: { meme: { square: [16, 16] } } }
+}`
 
 const visit = withoutServer()
 const parse = (text: string) => JSON.parse(text) as Saved
@@ -131,18 +137,23 @@ it('plays a saved field and a large one, compares two versions, and shows their 
     await picker.setInputFiles(file('class.json', saved))
     await page.getByRole('radio', { name: /class\.json/, checked: true }).waitFor()
 
-    await run(page, 'function decide() { return {} }')
+    await run(page, worker(200_000, true))
     expect(await standings(page).locator('bdi').allInnerTexts()).toEqual(expect.arrayContaining(['ann', 'bob', 'You']))
     const score = page.getByRole('group', { name: 'Your score' })
     const before = /^\d\.\d\d/.exec(await score.innerText())![0]
-    await run(page, POSTER)
+    const fuel = page.locator('summary', { hasText: /Fuel\s+peak/ })
+    const warning = page.getByText(/^Your script used \d+\s% of its fuel in one turn/)
+    const percent = Number(/peak ([\d.]+)/.exec(await fuel.innerText())![1])
+    expect(await warning.count()).toBe(0)
+    await run(page, worker(Math.round((200_000 * 82) / percent), false))
+    await warning.waitFor()
     const shown = /^(\S+)[^]*\+(\S+) on your previous version’s (\S+)\. That is more than chance/.exec(
       await score.innerText()
     )!
     expect([shown[3], shown[2]]).toEqual([before, (Number(shown[1]) - Number(before)).toFixed(2)])
     await page.getByText(/^You won with/).waitFor()
 
-    await page.locator('summary', { hasText: /Fuel\s+peak/ }).click()
+    await fuel.click()
     expect(await page.getByRole('list', { name: 'Fuel in each turn' }).getByRole('listitem').count()).toBe(25)
     expect(await audit(page, 'an author’s tools')).toEqual([])
 

@@ -40,13 +40,13 @@ it('names the winner, and what it had more of than the runner-up, by the tickets
 it('compares the winner with a reader who has lost, and counts the turns that errors cost in every seed', () => {
   const nameOf = ({ name }, startsSentence) => (name !== 'cy' ? name : startsSentence ? 'You' : 'you')
   expect(outcomeOf(matchOf(FIELD, 5), nameOf, 2).why).toMatch(
-    /^In seed 1, ann beat you on love .*\. You lost 10 turns to errors\.$/
+    /^In the first seed, ann beat you on love .*\. You lost 10 turns to errors\.$/
   )
 })
 
 it('gives no reason from a replay in which the winner earned less', () => {
   const { why } = outcomeOf(matchOf({ ann: { score: 1.5, like: 3 }, bob: { score: 1, love: 4 } }, 5))
-  expect(why).toBe('In seed 1, ann earned no more than bob, so the lead comes from the other seeds.')
+  expect(why).toBe('In the first seed, ann earned no more than bob, so the lead comes from the others.')
 })
 
 it('names the first few who share first place, and no winner of a field of one', () => {

@@ -69,11 +69,11 @@ function describeLead({ seeds }: MatchResults, winner: MatchStanding, rival: Mat
   if (replay !== undefined) {
     const advantages = advantagesOf(replay.turns, winner.index, rival.index)
     const isOnlySeed = seeds.length === 1
-    const [where, name] = [isOnlySeed ? '' : `In seed ${replay.seed}, `, nameOf(winner.entrant, isOnlySeed)]
+    const [where, name] = [isOnlySeed ? '' : 'In the first seed, ', nameOf(winner.entrant, isOnlySeed)]
     const rivalName = nameOf(rival.entrant, false)
     if (advantages.length > 0) sentences.push(`${where}${name} beat ${rivalName} on ${listed(advantages)}.`)
     else if (isOnlySeed) sentences.push(`${name} and ${rivalName} earned almost the same tickets.`)
-    else sentences.push(`${where}${name} earned no more than ${rivalName}, so the lead comes from the other seeds.`)
+    else sentences.push(`${where}${name} earned no more than ${rivalName}, so the lead comes from the others.`)
   }
   const lost = lostTurnsOf(rival)
   if (lost > lostTurnsOf(winner))

@@ -6,7 +6,7 @@
   import { colouringOf, looksOf } from '#app/room/match/entryLooks'
   import EntryName from '#app/room/match/EntryName.svelte'
   import MatchOutcome from '#app/room/match/MatchOutcome.svelte'
-  import { scoreIn, tableOfStandings } from '#app/room/match/turnFacts'
+  import { scoreIn, scoresAfter, tableOfStandings } from '#app/room/match/turnFacts'
   import type { Avatar as Shape } from '#app/session/avatars/avatars'
   import Avatar from '#app/ui/avatars/Avatar.svelte'
   import FittedName from '../projector/FittedName.svelte'
@@ -19,7 +19,9 @@
   const MAX_PORTRAITS = 3
   const standings = $derived(rankMatch(results))
   const table = $derived(tableOfStandings(standings))
-  const looks = $derived(looksOf(results.entrants, colouringOf([table.scores], null), shapes))
+  // Those who had a colour at the end of the replay keep it.
+  const history = $derived([...(results.seeds[0]?.replay?.turns.map(scoresAfter) ?? []), table.scores])
+  const looks = $derived(looksOf(results.entrants, colouringOf(history, null), shapes))
   const { steps, beside } = $derived(podiumOf(standings))
 </script>
 

@@ -115,10 +115,9 @@
           {#each names as name, entry (entry)}<option value={entry}>{name}</option>{/each}
         </select>
       {/if}
-      {#if projector}<MatchLegend {level} {looks} />{/if}
     </div>
   </div>
-  {#if !projector}<MatchLegend {level} {looks} />{/if}
+  <MatchLegend {level} {looks} />
   {#if followed !== null && log.length > 0 && !projector}
     <MatchLog
       name={names[followed]!}
@@ -140,7 +139,7 @@
     --side: var(--map-size, max(20rem, 100dvh - 13rem));
   }
   .large {
-    --side: var(--map-size, calc(100dvh - 9rem));
+    --side: var(--map-size, calc(92dvh - 9rem));
     font-size: clamp(1rem, 2.8dvh, 3rem);
   }
   .layout {

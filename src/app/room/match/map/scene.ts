@@ -148,7 +148,7 @@ export class SceneBuilder {
     const loanTo = (receiver: Marker, lender: Marker): Scene['loans'] => {
       if (!receiver.isFeatured) return []
       const sprite = loanSprite(matchText.tickets(entries[receiver.entry]!.lent ?? 0), lender.look.fill, fontSize)
-      return [{ centre: placeLoan(receiver.to, bend, lender.to, this.side), sprite }]
+      return [{ centre: placeLoan(receiver.to, bend, lender.to, this.side, receiver.isFollowed), sprite }]
     }
     return [...loanTo(one, other), ...loanTo(other, one)]
   }
