@@ -154,6 +154,7 @@ const PLATFORM_FOLDERS = [
   'network',
   // The workarounds are set apart for upgrades, and share the adapter's limits and formats.
   'libp2p(/workarounds)?',
+  'sandbox/metering',
   'sandbox',
   'sandbox/testing',
   'offline',

@@ -112,6 +112,7 @@ export function openMatchThreads(seeds: number, onTurn: () => void): MatchThread
   }
 }
 
+// oxlint-disable-next-line no-restricted-globals -- A match is played by a command, and never by a room.
 const processorMs = (): number => process.threadCpuUsage().user / 1000
 
 const laneOf =

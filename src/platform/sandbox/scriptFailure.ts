@@ -9,7 +9,7 @@ import { hintFor } from './scriptHints.ts'
 /** Error messages from a script are truncated to this many characters. */
 const MAX_MESSAGE_LENGTH = 300
 /** How deeply a result may nest arrays and objects. The host copies it with functions that recurse on the engine's stack. */
-export const MAX_ANSWER_DEPTH = 500
+const MAX_ANSWER_DEPTH = 500
 
 export type Failure = Extract<ScriptRun['result'], { ok: false }>
 
