@@ -3,12 +3,13 @@
  * entry that a crowd is about to reach, and refuses poorer suitors.
  * Only `chooseAlly` is new.
  *
- * To beat it, follow the crowds more exactly, expect rivals to plan
- * too, learn who accepts offers, or save your best allies for later.
+ * To beat it, choose a better first square, learn who accepts offers,
+ * and withdraw an offer that is no longer worth making.
  */
 const SPEED = 5
 const MARGIN = 3
-const TURNS_AHEAD = 6
+const SIZE = 32
+const TURNS_AHEAD = 8
 // It cannot go back to an ally, so a new one must lend this much more.
 const WORTH_A_CHANGE = 0.5
 const STEPS = [0, -1, 1].flatMap(x => [0, -1, 1].map(y => [x, y]))
@@ -88,6 +89,7 @@ function loanFrom(rival, crowds, turn) {
 // Returns the audience of the best route that begins on a square. Many
 // routes cross, so `known` keeps the answers.
 function routeWorth(x, y, future, known, turn = 0) {
+  if (x < 0 || y < 0 || x >= SIZE || y >= SIZE) return 0
   const id = 10000 * turn + 100 * x + y
   let worth = known.get(id)
   if (worth !== undefined) return worth

@@ -6,7 +6,8 @@
  */
 const SPEED = 5
 const MARGIN = 3
-const TURNS_AHEAD = 6
+const SIZE = 32
+const TURNS_AHEAD = 8
 const STEPS = [0, -1, 1].flatMap(x => [0, -1, 1].map(y => [x, y]))
 
 export function decide({ match, me, social, memory }) {
@@ -34,6 +35,7 @@ export function decide({ match, me, social, memory }) {
 // Returns the audience of the best route that begins on a square. Many
 // routes cross, so `known` keeps the answers.
 function routeWorth(x, y, future, known, turn = 0) {
+  if (x < 0 || y < 0 || x >= SIZE || y >= SIZE) return 0
   const id = 10000 * turn + 100 * x + y
   let worth = known.get(id)
   if (worth !== undefined) return worth
