@@ -75,6 +75,7 @@ export default [
   })),
   // Besides the light node, it holds the outbox and the undo log of applications.
   { name: 'browser library, including its worker', path: inDist(['quorumble.js']), limit: '301 kB', gzip: true },
-  { name: 'script sandbox, including wasm and the parser', path: inDist(sandbox), limit: '292 kB', gzip: true },
-  { name: 'workbench worker, including wasm and the parser', path: inDist(workbench), limit: '330 kB', gzip: true }
+  // Both hold the interpreter's meter.
+  { name: 'script sandbox, including wasm and the parser', path: inDist(sandbox), limit: '300 kB', gzip: true },
+  { name: 'workbench worker, including wasm and the parser', path: inDist(workbench), limit: '336 kB', gzip: true }
 ]
