@@ -125,43 +125,49 @@ export function decide(view) {
   }))
 
 it('plays a saved field and a large one, compares two versions, and shows their fuel', () =>
-  visit('an author’s tools', async ({ url, context, pages }) => {
-    const rivals = { 'ann.js': POSTER.replace('16, 16', '3, 3'), 'bob.js': POSTER.replace('16, 16', '28, 3') }
-    const { saved } = await matchInNode(rivals, '--seeds', '1', '--blocks', '8')
-    const page = await openPage(context, `${url}#/agent`)
-    pages.push(page)
-    await page.locator('summary', { hasText: 'Field' }).click()
-    const picker = page.getByLabel('Use a saved match…')
-    await picker.setInputFiles(file('mine.json', JSON.stringify({ ...parse(saved), isRedacted: true })))
-    await page.getByRole('alert').getByText('lacks its entries’ code').waitFor()
-    await picker.setInputFiles(file('class.json', saved))
-    await page.getByRole('radio', { name: /class\.json/, checked: true }).waitFor()
+  visit(
+    'an author’s tools',
+    async ({ url, context, pages }) => {
+      const rivals = { 'ann.js': POSTER.replace('16, 16', '3, 3'), 'bob.js': POSTER.replace('16, 16', '28, 3') }
+      const { saved } = await matchInNode(rivals, '--seeds', '1', '--blocks', '8')
+      const page = await openPage(context, `${url}#/agent`)
+      pages.push(page)
+      await page.locator('summary', { hasText: 'Field' }).click()
+      const picker = page.getByLabel('Use a saved match…')
+      await picker.setInputFiles(file('mine.json', JSON.stringify({ ...parse(saved), isRedacted: true })))
+      await page.getByRole('alert').getByText('lacks its entries’ code').waitFor()
+      await picker.setInputFiles(file('class.json', saved))
+      await page.getByRole('radio', { name: /class\.json/, checked: true }).waitFor()
 
-    await run(page, worker(200_000, true))
-    expect(await standings(page).locator('bdi').allInnerTexts()).toEqual(expect.arrayContaining(['ann', 'bob', 'You']))
-    const score = page.getByRole('group', { name: 'Your score' })
-    const before = /^\d\.\d\d/.exec(await score.innerText())![0]
-    const fuel = page.locator('summary', { hasText: /Fuel\s+peak/ })
-    const warning = page.getByText(/^Your script used \d+\s% of its fuel in one turn/)
-    const percent = Number(/peak ([\d.]+)/.exec(await fuel.innerText())![1])
-    expect(await warning.count()).toBe(0)
-    await run(page, worker(Math.round((200_000 * 82) / percent), false))
-    await warning.waitFor()
-    const shown = /^(\S+)[^]*\+(\S+) on your previous version’s (\S+)\. That is more than chance/.exec(
-      await score.innerText()
-    )!
-    expect([shown[3], shown[2]]).toEqual([before, (Number(shown[1]) - Number(before)).toFixed(2)])
-    await page.getByText(/^You won with/).waitFor()
+      await run(page, worker(200_000, true))
+      expect(await standings(page).locator('bdi').allInnerTexts()).toEqual(
+        expect.arrayContaining(['ann', 'bob', 'You'])
+      )
+      const score = page.getByRole('group', { name: 'Your score' })
+      const before = /^\d\.\d\d/.exec(await score.innerText())![0]
+      const fuel = page.locator('summary', { hasText: /Fuel\s+peak/ })
+      const warning = page.getByText(/^Your script used \d+\s% of its fuel in one turn/)
+      const percent = Number(/peak ([\d.]+)/.exec(await fuel.innerText())![1])
+      expect(await warning.count()).toBe(0)
+      await run(page, worker(Math.round((200_000 * 82) / percent), false))
+      await warning.waitFor()
+      const shown = /^(\S+)[^]*\+(\S+) on your previous version’s (\S+)\. That is more than chance/.exec(
+        await score.innerText()
+      )!
+      expect([shown[3], shown[2]]).toEqual([before, (Number(shown[1]) - Number(before)).toFixed(2)])
+      await page.getByText(/^You won with/).waitFor()
 
-    await fuel.click()
-    expect(await page.getByRole('list', { name: 'Fuel in each turn' }).getByRole('listitem').count()).toBe(25)
-    expect(await audit(page, 'an author’s tools')).toEqual([])
+      await fuel.click()
+      expect(await page.getByRole('list', { name: 'Fuel in each turn' }).getByRole('listitem').count()).toBe(25)
+      expect(await audit(page, 'an author’s tools')).toEqual([])
 
-    await page.getByRole('radio', { name: 'A field of 30' }).click()
-    await page.getByText('Run the match to play the field that you have chosen.').waitFor()
-    await button(page, 'Run the match').press('Enter')
-    await page.getByRole('img', { name: /with 30 entries/ }).waitFor({ timeout: scaleTimeout(MATCH_MS) })
-    await page.getByText('Entries outside the standings are grey.').waitFor()
-    expect(await standings(page).count()).toBe(8)
-    expect(await score.innerText()).not.toContain('previous version')
-  }))
+      await page.getByRole('radio', { name: 'A field of 30' }).click()
+      await page.getByText('Run the match to play the field that you have chosen.').waitFor()
+      await button(page, 'Run the match').press('Enter')
+      await page.getByRole('img', { name: /with 30 entries/ }).waitFor({ timeout: scaleTimeout(MATCH_MS) })
+      await page.getByText('Entries outside the standings are grey.').waitFor()
+      expect(await standings(page).count()).toBe(8)
+      expect(await score.innerText()).not.toContain('previous version')
+    },
+    { reducedMotion: 'reduce' }
+  ))
