@@ -4,6 +4,7 @@ import type { Connection } from '#shared/workers/client'
 
 export class MatchLane {
   isOpen = true
+  isUsed = false
   readonly #connection: Connection<MatchApi>
   readonly #pending = new Set<(reason: Error) => void>()
   #endReason = new Error('it was closed')
@@ -18,6 +19,7 @@ export class MatchLane {
 
   call<T>(request: (api: MatchApi) => Promise<T>): Promise<T> {
     if (!this.isOpen) return Promise.reject(this.#endReason)
+    this.isUsed = true
     return new Promise((resolve, reject) => {
       this.#pending.add(reject)
       request(this.#connection.api)

@@ -1,5 +1,7 @@
 /** Plays a whole match in workers of its own, so that the tab's node keeps voting. */
 import { proxy } from 'comlink'
+import { TURN_BLOCKS } from '#agent/script/tasteMap'
+import type { MatchLevel } from '#agent/script/tasteMap'
 import type { Entrant } from '#shared/contest/contest'
 import type { MatchResults, MatchSettings, SeedJob } from '#shared/match/match'
 import { turnsIn } from '#shared/match/rules'
@@ -11,6 +13,7 @@ import { MatchLane } from './matchLane.ts'
 
 /** An author runs the match again and again, so the workers stay for this long after a run. */
 const IDLE_MS = 180_000
+const WARM_UP_BLOCKS = 12 * TURN_BLOCKS
 
 export class MatchRun {
   status = $state<'idle' | 'running' | 'done' | 'stopped' | 'failed'>('idle')
@@ -22,6 +25,7 @@ export class MatchRun {
   failure = $state<string | null>(null)
   readonly #openWorker: typeof openMatchWorker
   #lanes: MatchLane[] = []
+  #warmingUp: Promise<void> | null = null
   #idleTimer: ReturnType<typeof setTimeout> | undefined
   /** Changes with every start and stop, so that an abandoned run changes nothing. */
   #generation = 0
@@ -35,6 +39,15 @@ export class MatchRun {
     if (this.#lanes.length > 0) return
     this.#openLanes(1)
     this.#closeLanesLater()
+  }
+
+  /** Lets the prepared worker play one short seed, because a browser runs new code several times slower. */
+  warmUp(entrants: readonly Entrant[], level: MatchLevel): void {
+    const [lane] = this.#lanes
+    if (lane === undefined || lane.isUsed || this.status === 'running') return
+    const job = { entrants, level, seed: 0, blocks: WARM_UP_BLOCKS, records: true }
+    const ignore = (): void => undefined
+    this.#warmingUp = lane.call(api => api.playSeed(job, proxy(ignore))).then(ignore, ignore)
   }
 
   /**
@@ -57,9 +70,11 @@ export class MatchRun {
     }
     try {
       const cores = navigator.hardwareConcurrency || 2
-      const lanes = this.#openLanes(Math.min(cores, settings.seeds)).map(
-        lane => (job: SeedJob) => lane.call(api => api.playSeed(job, proxy(countTurn)))
-      )
+      const lanes = this.#openLanes(Math.min(cores, settings.seeds)).map(lane => async (job: SeedJob) => {
+        // A worker takes one call at a time.
+        if (this.#warmingUp) await this.#warmingUp
+        return lane.call(api => api.playSeed(job, proxy(countTurn)))
+      })
       // A reactive proxy cannot be sent to a worker.
       const results = await runMatch($state.snapshot(entrants), $state.snapshot(settings), lanes, {
         onSeed: soFar => {

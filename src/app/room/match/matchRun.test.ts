@@ -55,3 +55,23 @@ it('ends every worker and gives the cause if one fails', async () => {
   expect(run.failure).toContain('its code could not be loaded')
   expect(workers[1]!.close).toHaveBeenCalled()
 })
+
+it('warms up its prepared worker once, and starts a run only when that has ended', async () => {
+  const calls: { seed: number; end: () => void }[] = []
+  const playSeed = ({ seed }: SeedJob) =>
+    new Promise<SeedResult>(resolve => {
+      calls.push({ seed, end: () => resolve({ seed, fingerprint: '', entries: [] }) })
+    })
+  const run = new MatchRun(() => ({ api: { playSeed } as unknown as MatchApi, close() {}, onFailure() {} }))
+  run.prepare()
+  run.warmUp([IDLE_ENTRANT], 1)
+  run.warmUp([IDLE_ENTRANT], 1)
+  const ended = run.start([IDLE_ENTRANT], { ...SETTINGS, seeds: 1 })
+  await new Promise(resolve => setTimeout(resolve))
+  expect(calls).toHaveLength(1)
+  calls[0]!.end()
+  await vi.waitFor(() => expect(calls).toHaveLength(2))
+  calls[1]!.end()
+  expect((await ended)?.seeds.map(({ seed }) => seed)).toEqual([1])
+  run.stop()
+})

@@ -5,7 +5,7 @@ import { compareVersions } from '#shared/match/compareVersions'
 import type { MatchResults } from '#shared/match/match'
 import { DEFAULT_MATCH } from '#shared/match/rules'
 import { matchText } from '#app/i18n/agent/match'
-import { hasBeatenLevelOne } from '../../match/houseField.ts'
+import { fetchHouseField, hasBeatenLevelOne } from '../../match/houseField.ts'
 import { levelProgress } from '../../match/levelProgress.svelte.ts'
 import { MatchRun } from '../../match/matchRun.svelte.ts'
 import { fetchRivals } from './fields.ts'
@@ -50,7 +50,10 @@ class DraftMatch {
   /** Loads what a run needs. A run reports whatever is still missing then. */
   prepare(): void {
     this.#run.prepare()
-    fetchRivals(this.field, levelProgress.level).catch(() => undefined)
+    const { level } = levelProgress
+    fetchHouseField(level)
+      .then(house => this.#run.warmUp(house, level))
+      .catch(() => undefined)
   }
 
   useSavedField(field: Field): void {
