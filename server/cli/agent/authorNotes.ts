@@ -69,7 +69,9 @@ function fuelLines(standings: readonly MatchStanding[]): string[] {
     return low.map(
       each => `Warning: ${usage(each)} A script that runs out loses the turn, and a larger field takes more.`
     )
-  return peaks.slice(0, 1).map(each => (peaks.length === 1 ? usage(each) : `${usage(each)} No other entry used more.`))
+  return peaks
+    .slice(0, 1)
+    .map(each => (peaks.length === 1 ? usage(each) : `${usage(each)} No other working entry used more.`))
 }
 
 /** @returns a sentence after a space, or nothing if no house agent played */

@@ -76,7 +76,7 @@ describe('quorumble try', () => {
     expect(isOk).toBe(true)
     expect(out).toMatch(/^match\.listeners\[0\] = \{"love":\{"square":\[\d+,\d+\],"distance":\d+\}/m)
     expect(out).toMatch(
-      /^turn 2: going to \[[\d.]+,[\d.]+\]\ndecision = \{"social".*\nIt used <?\d\.\d % of the turn’s fuel/m
+      /^turn 2: going to \[[\d.]+, [\d.]+\]\ndecision = \{"social".*\nIt used <?\d\.\d % of the turn’s fuel/m
     )
     expect(out).toMatch(/^\w+ won with \d\.\d\d\. \w+ beat \w+ on /m)
     expect(out).toMatch(/^Of 24 listeners, \d+ then loved its meme/m)
@@ -223,11 +223,11 @@ describe('quorumble try', () => {
     expect(await run(saved)).toMatchObject({ isOk: false, err: expect.stringContaining('gives other scores') })
   })
 
-  it('outlasts a script that hangs inside a built-in', { tags: 'slow' }, async () => {
+  it('stops a script whose endless work is inside a built-in', { tags: 'slow' }, async () => {
     const hangs = 'function decide() { let n = 3n ** 300000n; for (;;) n = BigInt(n.toString()) }'
     const folder = await folderWith({ 'hangs.js': hangs, 'a.js': at(5, 5), 'b.js': at(25, 25) })
     const { out } = await run(folder, '--seeds', '2', '--blocks', '24')
-    expect(out).toMatch(/hangs failed\. It lost 6 turns, beginning with turn 1 .*no decision within/)
+    expect(out).toMatch(/hangs failed\. It lost 6 turns, beginning with turn 1 .*ran out of fuel/)
     expect(out).toMatch(/3 +0\.\d\d +hangs\n/)
   })
 
