@@ -2,7 +2,7 @@
 import { DEFAULT_TURNS, TURN_BLOCKS } from '#agent/script/tasteMap'
 import type { ContestSettings } from '../contest/contest.ts'
 
-/** Ten seeds are enough to tell the house agents apart, and take about five seconds. */
+/** Ten seeds are enough to tell the house agents of level 1 apart. */
 export const DEFAULT_MATCH: ContestSettings = { firstSeed: 1, seeds: 10, blocks: DEFAULT_TURNS * TURN_BLOCKS }
 
 export const turnsIn = (blocks: number): number => Math.ceil(blocks / TURN_BLOCKS)
