@@ -28,7 +28,7 @@ export function savesOf(paths: readonly string[]): AsyncIterable<void> & Disposa
     [Symbol.dispose]: closeAll,
     async *[Symbol.asyncIterator]() {
       for (;;) {
-        if (!(hasChanged as boolean)) await once(changes, 'change')
+        if (!hasChanged) await once(changes, 'change')
         await setTimeout(SETTLE_MS)
         hasChanged = false
         // A watcher stays with its folder, which a build may have deleted or replaced.

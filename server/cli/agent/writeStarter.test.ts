@@ -22,7 +22,9 @@ async function writeIn(folder: string, name: string): Promise<string> {
 async function compile(folder: string, ...args: string[]): Promise<string[]> {
   const tsc = resolve('node_modules/@typescript/native/bin/tsc')
   const command = [tsc, '--noEmit', '--strict', '--target', 'esnext', ...args]
-  const { stdout } = await promisify(execFile)(process.execPath, command, { cwd: folder }).catch(error => error)
+  const { stdout } = await promisify(execFile)(process.execPath, command, { cwd: folder }).catch(
+    (error: unknown) => error as { stdout: string }
+  )
   return stdout.split('\n').filter(line => /^(?:[\w.-]+\(|error)/.test(line))
 }
 

@@ -11,7 +11,7 @@ declare const process: {
 }
 
 export async function interpreterCode(): Promise<Uint8Array> {
-  const { resolve } = process.getBuiltinModule('node:module').createRequire((import.meta as { url: string }).url)
-  const { readFile } = process.getBuiltinModule('node:fs/promises')
-  return addMeter(new Uint8Array(await readFile(resolve('@jitl/quickjs-wasmfile-release-sync/wasm'))))
+  const packages = process.getBuiltinModule('node:module').createRequire((import.meta as { url: string }).url)
+  const files = process.getBuiltinModule('node:fs/promises')
+  return addMeter(new Uint8Array(await files.readFile(packages.resolve('@jitl/quickjs-wasmfile-release-sync/wasm'))))
 }
