@@ -77,7 +77,9 @@ async function expectMatch({ call, secret }, entries) {
   const round = joinResults(await ask({ kind: 'results' })).value
   // The sample numbers every row, but the seeds do not tell its fourth and fifth entries from the third.
   const ranking = samples.text('class/ranking.csv').replaceAll(/^[45],/gm, '3,')
-  const records = matchRecords(round).map(({ peakFuel: _fuel, firstSeed: _seed, level: _level, ...sampled }) => sampled)
+  const records = matchRecords(round).map(
+    ({ peakFuel: _fuel, firstSeed: _seed, level: _level, file: _file, ...sampled }) => sampled
+  )
   expect(toCsv(tableOf(records))).toBe(ranking)
   expect(parseMatchFile(formatMatchFile(round))).toEqual({
     ok: true,

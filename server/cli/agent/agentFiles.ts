@@ -10,7 +10,7 @@ import type { SubmittedFile } from '../../submissions/submittedFiles.ts'
 import type { Work } from '../../submissions/work.ts'
 
 /** The names of a project's files, as opposed to those of students. */
-const USUAL_NAME = /(?:^|\/)(?:agent|bot|config|index|main|script)\.[^/]+$/i
+const USUAL_NAME = /(?:^|\/)(?:agent|bot|config|index|main|mine|script)\.[^/]+$/i
 const TOOL_CONFIGURATION = /(?:^|\/)(?:bunfig|cargo|mise|netlify|pyproject|wrangler)\.toml$/i
 
 export const isConfiguration = (path: string): boolean => agentPartOf(path) === 'toml'

@@ -1,4 +1,5 @@
 /** Chooses one agent among a student's files: a script, a configuration, or one of each. */
+import { parse } from 'acorn'
 import { isTypeScript, withoutAgentExtension } from '#shared/contest/contestEntrants'
 import type { OwnFile } from '../../submissions/attempts.ts'
 import { likeliest } from '../../submissions/likeliest.ts'
@@ -10,12 +11,13 @@ import { isShipped } from './shippedAgents.ts'
 const RANK = {
   usualName: 0,
   otherName: 1,
-  setAside: 2,
-  needsBuild: 3,
-  configured: 4,
-  copied: 5,
-  inTests: 6,
-  broken: 7
+  mistyped: 2,
+  setAside: 3,
+  needsBuild: 4,
+  configured: 5,
+  copied: 6,
+  inTests: 7,
+  broken: 8
 }
 
 /** A word in a path that marks a backup or something to read, as in `agent_old.js` or `examples/`. */
@@ -26,6 +28,17 @@ const IMPORTS_A_FILE = /^[ \t]*import[\s{*"']|\brequire\(["']\./m
 
 /** Judges the text, so that no script runs before the match. A false positive gets a row with the sandbox's message. */
 export const definesDecide = (source = ''): boolean => DEFINES_DECIDE.test(source)
+
+/** A script may be a module or a plain script, whose rules are looser. */
+export const hasSyntaxError = (source: string): boolean =>
+  (['module', 'script'] as const).every(sourceType => {
+    try {
+      parse(source, { ecmaVersion: 'latest', sourceType })
+      return false
+    } catch {
+      return true
+    }
+  })
 
 /**
  * A file that the command line names replaces the guess, so several are returned only if it names several.
@@ -49,7 +62,7 @@ export function chooseAgent(code: OwnFile[], sources: ReadonlyMap<OwnFile, strin
     if (isHelper(name) && !configured.has(stemOf(file))) return configurations.length === 0 ? RANK.inTests : null
     if (isShipped(source)) return RANK.copied
     if (IMPORTS_A_FILE.test(source)) return RANK.needsBuild
-    return rankOfName(file)
+    return Math.max(rankOfName(file), hasSyntaxError(source) ? RANK.mistyped : RANK.usualName)
   }
 
   const scripts = namedOrLikeliest(others, rankOf)

@@ -130,6 +130,8 @@ describe('a hand-in with several candidates', () => {
   it.each([
     [{ 'agent.js': agent('a'), 'agent_old.js': agent('old'), 'agent - Copy.js': agent('copy') }, 'a'],
     [{ 'mine.js': agent('a'), 'old.js': agent('old'), 'backup/agent.js': agent('backup') }, 'a'],
+    [{ 'mine.js': agent('a'), 'try.js': agent('scratch') }, 'a'],
+    [{ 'agent.js': 'function decide() {', 'v2.js': agent('v2') }, 'v2'],
     [{ 'v9.js': agent('9'), 'v10.js': agent('10') }, '10'],
     [{ 'src/a.js': agent('a'), 'forecaster.js': copied, 'agent.js': readShipped('starter.js') }, 'a'],
     [{ 'src/main.js': source, 'src/aim.js': 'export const aim = 1', 'dist/bundle.js': agent('built') }, 'built'],
@@ -142,7 +144,9 @@ describe('a hand-in with several candidates', () => {
 
   it('says which, and enters another that the teacher names', async () => {
     const folder = withClassmate({ 'agent.js': agent('a'), 'fast.js': agent('f'), 'agent-types.d.ts': '' })
-    expect(await passedOverIn(folder)).toEqual(['ada/fast.js: Each student has one entry, and this one’s is agent.js.'])
+    expect(await passedOverIn(folder)).toEqual([
+      'ada/fast.js: Each student has one entry, and this one’s is agent.js. To enter this file instead, add its path to the command.'
+    ])
     expect(await rowsOf(folder, join(folder, 'ada/fast.js'))).toEqual(['ada: f', 'bo: b'])
   })
 })

@@ -6,7 +6,7 @@ import type { OwnFile } from '../../submissions/attempts.ts'
 import type { Student } from '../../submissions/studentOfEntry.ts'
 import { CODE, PROJECT_FOLDER } from '../../submissions/submittedFiles.ts'
 import { AGENTS, hasUsualName, isConfiguration, isDeclarations, readAgent, sourceOf } from './agentFiles.ts'
-import { chooseAgent, definesDecide } from './chooseAgent.ts'
+import { chooseAgent, definesDecide, hasSyntaxError } from './chooseAgent.ts'
 
 /** The scripts of one student that `quorumble try` reads in search of agents. */
 const MAX_STUDENT_SCRIPTS = 200
@@ -89,7 +89,9 @@ async function reasonToPassOver(file: OwnFile, source: string | undefined, chose
   if (isConfiguration(file.name)) return hasOneEntry
   const { problem } = await readAgent(file.name, [{ ...file, path: file.name }])
   if (problem !== undefined) return problem.message
-  return definesDecide(source) ? hasOneEntry : 'It does not define decide, and an agent cannot import other files.'
+  if (!definesDecide(source)) return 'It does not define decide, and an agent cannot import other files.'
+  if (hasSyntaxError(source!)) return `It has a syntax error. ${hasOneEntry}`
+  return `${hasOneEntry} To enter this file instead, add its path to the command.`
 }
 
 function shortened(files: PassedOver[]): PassedOver[] {

@@ -104,7 +104,8 @@ export function matchRecords(results: MatchResults) {
       problem: standing === null ? describeProblem(entrant, entrant.problem!) : describeFailure(standing),
       peakFuel: standing?.peakFuel ?? null,
       firstSeed: results.settings.firstSeed,
-      level: results.settings.level ?? 1
+      level: results.settings.level ?? 1,
+      file: entrant.files?.script ?? entrant.files?.toml ?? null
     }
   }
   return [
