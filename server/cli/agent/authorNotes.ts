@@ -40,7 +40,7 @@ export function authorNotes(outcome: Outcome): string[] {
     ...(lone === undefined
       ? []
       : [`${lone.entrant.name} scores ${formatScore(lone.score.mean)}.${goalOf(standings, lone)}`]),
-    ...comparisonsIn(outcome).map(describeComparison)
+    ...(playing.length === 0 ? [] : comparisonsIn(outcome).map(describeComparison))
   ]
 }
 

@@ -3,7 +3,14 @@ import { tableOf } from '#shared/contest/contestRanking'
 import type { Estimate } from '#shared/contest/contestRanking'
 import type { MatchResults } from '#shared/match/match'
 import { outcomeOf } from '#shared/match/matchOutcome'
-import { formatChange, formatScore, matchRecords, rankMatch, shownDifference } from '#shared/match/matchRanking'
+import {
+  formatChange,
+  formatScore,
+  hasNeverDecided,
+  matchRecords,
+  rankMatch,
+  shownDifference
+} from '#shared/match/matchRanking'
 import type { MatchStanding } from '#shared/match/matchRanking'
 import { turnsIn } from '#shared/match/rules'
 import { toCsv } from '#shared/text/csv'
@@ -22,6 +29,12 @@ export interface MatchReport extends Pick<MatchField, 'own' | 'passedOver' | 'no
   readonly turn?: number | undefined
 }
 
+const ABOUT_TIES =
+  'Agents share a rank if chance could explain their gaps, seed by seed. More --seeds may separate them.'
+
+const sharesPlaces = (standings: readonly MatchStanding[]): boolean =>
+  standings.some(({ rank }, row) => rank !== row + 1)
+
 export function printMatch(report: MatchReport, format: OutputFormat): void {
   const { results, passedOver, notes, replay, before } = report
   const standings = rankMatch(results)
@@ -29,19 +42,21 @@ export function printMatch(report: MatchReport, format: OutputFormat): void {
   else if (format === 'json') console.log(printableJson(jsonReport(report, standings)))
   else if (standings.length > 0) for (const line of rankingLines(results, standings, before)) printLine(line)
   const lines = [
+    ...(format === 'text' || !sharesPlaces(standings) ? [] : [ABOUT_TIES]),
     ...notes,
     ...results.refused.map(entrant => refusalLine(entrant)),
     ...passedOverLines(passedOver),
-    ...outcomeLines(report),
+    ...outcomeLines(report, standings),
     ...authorNotes({ ...report, standings }),
     `Replay: ${replay}`
   ]
   for (const line of lines) notePrinter(format)(line)
 }
 
-/** A lone author learns why the winner beat their own agent. */
-function outcomeLines({ results, own }: MatchReport): string[] {
+/** A lone author learns why the winner beat their own agent, unless an error is the whole reason. */
+function outcomeLines({ results, own }: MatchReport, standings: readonly MatchStanding[]): string[] {
   const reader = own.length === 1 ? results.entrants.indexOf(own[0]!) : undefined
+  if (standings.some(each => each.index === reader && hasNeverDecided(each, results.settings.blocks))) return []
   const outcome = outcomeOf(results, undefined, reader)
   return outcome === null ? [] : [`${outcome.winner} ${outcome.why}`.trim()]
 }
@@ -90,7 +105,7 @@ function rankingLines(results: MatchResults, standings: readonly MatchStanding[]
     '',
     ...tableLines(['Rank', 'Score', ...(earlier ? ['Change'] : []), 'Agent'], rows),
     '',
-    noiseNote(seeds, 'Agents share a rank if chance could explain the gaps between them.'),
+    noiseNote(seeds, ABOUT_TIES),
     ...(isNarrow.includes(true) ? ['~ marks an agent whose lead over the next one could also be chance.'] : [])
   ]
 }

@@ -52,6 +52,7 @@ it('gives no reason from a replay in which the winner earned less', () => {
 it('names the first few who share first place, and no winner of a field of one', () => {
   const equals = names => matchOf(Object.fromEntries(names.map(name => [name, { score: 1 }])))
   expect(outcomeOf(equals(['a', 'b']))).toEqual({ winner: 'a and b share first place.', why: '' })
+  expect(outcomeOf(equals(['a', 'b', 'c', 'd']), undefined, 3).winner).toBe('d, a, b and 1 more share first place.')
   expect(outcomeOf(equals(['a', 'b', 'c', 'd', 'e'])).winner).toBe('a, b, c and 2 more share first place.')
   expect(outcomeOf(equals(['a']))).toBeNull()
 })

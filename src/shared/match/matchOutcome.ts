@@ -95,7 +95,10 @@ export interface Outcome {
 export function outcomeOf(results: MatchResults, nameOf: NameOf = ({ name }) => name, reader?: number): Outcome | null {
   const standings = rankMatch(results)
   if (standings.length < 2) return null
-  const winners = standings.filter(({ rank }) => rank === 1)
+  // A reader who shares first place is named first, and is the one whose lead is explained.
+  const winners = standings
+    .filter(({ rank }) => rank === 1)
+    .toSorted((a, b) => Number(b.index === reader) - Number(a.index === reader))
   const others = standings.filter(({ rank }) => rank > 1)
   const rival = others.find(({ index }) => index === reader) ?? others[0]
   return {
