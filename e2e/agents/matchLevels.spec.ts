@@ -75,7 +75,7 @@ it('opens level 2 to a stored win by hand, and plays it by touch and keyboard ac
       await map.tap({ position: { x: width - 20, y: width - 40 } })
       await reachTurn(page, 3)
       await page.getByText('is now your ally').waitFor()
-      expect(await ally.innerText()).toMatch(/Ally: \w+ \(lends \d+\.\d\)/)
+      expect(await ally.innerText()).toMatch(/Ally: \w+ \+\d+\.\d/)
       await ally.selectOption('No ally')
       for (const key of ['Shift+ArrowRight', 'ArrowRight', 'Enter']) await map.press(key)
       await reachTurn(page, 4)

@@ -278,7 +278,7 @@ describe('the example scripts', () => {
     }
   ]
 
-  it.each(EXAMPLES)(
+  it.each([...new Set(Object.values(EXAMPLES).flat())])(
     'the example script %s returns valid decisions for a series of chain states without exceeding its resource limits',
     async name => {
       const source = readFileSync(new URL(`../../../public/agents/${name}.js`, import.meta.url), 'utf8')

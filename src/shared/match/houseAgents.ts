@@ -1,5 +1,5 @@
 /** The house agents of each level, from the weakest. */
-import { HOUSE_AGENTS } from '#agent/config/presets'
+import { HOUSE_AGENTS, SLOW_HOUSE_AGENTS } from '#agent/config/presets'
 import type { MatchLevel } from '#agent/script/tasteMap'
 
 export interface HouseAgent {
@@ -7,8 +7,6 @@ export interface HouseAgent {
   /** Its script's path in the folder of the shipped agents. */
   readonly file: string
 }
-
-const SLOW_HOUSE_AGENTS: readonly string[] = ['sitter', 'joiner', 'stepper', 'planner', 'broker']
 
 export function houseAgentsOf(level: MatchLevel = 1): HouseAgent[] {
   return (level === 1 ? HOUSE_AGENTS : SLOW_HOUSE_AGENTS).map(name => ({ name, file: `${name}.js` }))

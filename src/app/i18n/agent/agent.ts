@@ -111,6 +111,11 @@ export const agentText = {
     copier: 'Copier',
     tracker: 'Tracker',
     forecaster: 'Forecaster',
+    sitter: 'Sitter',
+    joiner: 'Joiner',
+    stepper: 'Stepper',
+    planner: 'Planner',
+    broker: 'Broker',
     attentive: 'Attentive'
   } satisfies Record<ExampleName | 'starter', string>,
   api: [

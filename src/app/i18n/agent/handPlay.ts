@@ -33,9 +33,11 @@ export const handText = {
     1: (name: string) => `You have left ${name}, so you have no ally now.`,
     2: (name: string) => `Your alliance with ${name} is over, and you cannot go back to it. Choose another ally.`
   },
+  deserted: (name: string, rival: string) =>
+    `${name} has left you for ${rival}, and cannot come back. Choose another ally.`,
   courted: (name: string, lends: number) =>
     `${name} is courting you, and would have lent you ${lends.toFixed(1)} tickets. You can accept in this turn.`,
-  refused: (name: string) => `${name} has not accepted your offer. Ask another agent.`,
+  refused: (name: string) => `${name} has not accepted your offer yet. You keep asking until you choose another agent.`,
   unloved: {
     1: 'Other memes were nearer to every listener. Aim ahead of a crowd, where no rival goes.',
     2: 'Other memes were nearer to every listener. Walk towards a crowd’s path, away from your rivals.'
@@ -63,7 +65,7 @@ export const handText = {
     other: (name: string) => `Ask ${name}`,
     swap: (name: string) => `Leave, and ask ${name}`,
     former: (name: string) => `${name}: a former ally, ruled out`,
-    lending: (action: string, tickets: number) => `${action} (lends ${tickets.toFixed(1)})`
+    lending: (action: string, tickets: number) => `${action} +${tickets.toFixed(1)}`
   },
   over: 'The match is over. Your score is your average chance of a block, and 1.00 is an equal share.',
   result: 'Your result',

@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte'
   import { EXAMPLES, type ExampleName } from '#agent/config/presets'
   import { hasBacking } from '../../backing/hasBacking.ts'
+  import { levelProgress } from '../../match/levelProgress.svelte.ts'
   import { agentText } from '#app/i18n/agent/agent'
   import { BACKING_API } from '#app/i18n/agent/scriptBacking'
   import { useApp } from '#app/session/appContext'
@@ -31,7 +32,7 @@
     children: Snippet
   } = $props()
   const text = agentText.editor
-  const SCRIPTS = ['starter', ...EXAMPLES] as const
+  const scripts = $derived(['starter', ...EXAMPLES[levelProgress.level]] as const)
   const { session } = useApp()
   const isBacked = $derived(hasBacking(session.view.status))
   const api = $derived(isBacked ? agentText.api.toSpliced(4, 0, ...BACKING_API) : agentText.api)
@@ -59,7 +60,7 @@
   </label>
   <div class="examples flow" role="group" aria-label={text.examples}>
     <span class="muted small">{text.examples}</span>
-    {#each SCRIPTS as name (name)}
+    {#each scripts as name (name)}
       <button class="button" type="button" onclick={() => onexample(name)}>
         {agentText.example[name]}
       </button>

@@ -18,7 +18,11 @@ export function adviceFor(game: Game, names: readonly string[], player: number):
   const [last, before, earlier] = turns.toReversed().map(({ entries }) => entries[player]!)
   if (last === undefined) return rules[0]!
   if (last.ally !== null && last.ally !== before?.ally) return handText.accepted[level](names[last.ally]!)
-  if (last.ally === null && before?.ally != null) return handText.parted[level](names[before.ally]!)
+  if (last.ally === null && before?.ally != null) {
+    const rival = turns.at(-1)!.entries[before.ally]!.ally
+    const former = names[before.ally]!
+    return level === 2 && rival !== null ? handText.deserted(former, names[rival]!) : handText.parted[level](former)
+  }
   // An offer is answered in the turn after it is made. The refusal is told once.
   const isRefused = wanted !== null && before?.offer === wanted && last.ally !== wanted
   if (isRefused && earlier?.offer !== wanted) return handText.refused(names[wanted]!)

@@ -54,3 +54,11 @@ it('points out a suitor only if it lends more than the present ally', () => {
   expect(advice(3, 1)).toMatch(/^Ann is courting you, and would have lent you 1\.0 tickets/)
   expect(advice(1, 3)).toMatch(/Walk towards a crowd’s path/)
 })
+
+it('says for whom an ally has left', () => {
+  const deserted = turnWith(null)
+  deserted.entries[1]!.ally = 2
+  expect(adviceFor({ level: 2, turns: [turnWith(1), deserted], wanted: null }, NAMES, 0)).toMatch(
+    /^Ann has left you for Bob/
+  )
+})
