@@ -155,7 +155,8 @@ it('plays a saved field and a large one, compares two versions, and shows their 
         await score.innerText()
       )!
       expect([shown[3], shown[2]]).toEqual([before, (Number(shown[1]) - Number(before)).toFixed(2)])
-      await page.getByText(/^You won with/).waitFor()
+      // The saved match has the house agents too.
+      await page.getByText(/^Forecaster \(house\) won with/).waitFor()
 
       await fuel.click()
       expect(await page.getByRole('list', { name: 'Fuel in each turn' }).getByRole('listitem').count()).toBe(25)

@@ -21,6 +21,7 @@ const EXAMPLE_TIMEOUT_MS = scaledTimeout(120_000)
 const READERS_FILES = {
   'my.toml': 'agents/meme.toml',
   'my.js': 'agents/attentive.js',
+  'old.js': 'agents/wanderer.js',
   'hand-ins/ada.js': 'agents/starter.js',
   'hand-ins/guide.js': 'agents/for-a-match.js',
   'submissions/ada.js': 'protocol.js'

@@ -73,6 +73,14 @@ export const WHILE_SERVER_RUNS: Record<string, Run> = {
   },
   'quorumble --backup saved-rooms': { expectedOutput: /saved-rooms/ },
   'quorumble try --new mine.js': { expectedOutput: /^Wrote mine\.js/ },
+  'quorumble try mine.js --field 30': {
+    shortenedBy: '--seeds 1 --blocks 16',
+    expectedOutput: /(?:\(house\)\n[^]*?){25}/
+  },
+  'quorumble try mine.js --compare old.js --seeds 40': {
+    shortenedBy: '--seeds 2 --blocks 16',
+    expectedOutput: /^mine went from /m
+  },
   'quorumble try hand-ins --csv --save match.json': {
     shortenedBy: '--seeds 2 --blocks 16',
     expectedOutput: /^1,"(ada|guide)","file",2,[^]*Saved match\.json/m

@@ -74,7 +74,7 @@ export const matchText = {
   leads: (name: string, love: number, average: number) =>
     `In the lead: ${isolate(name)}, loved by ${love.toFixed(1)} listeners a turn. The average is ${average.toFixed(1)}.`,
   earned: (name: string, { hasMeme, love, like, ally }: Earnings) =>
-    `${isolate(name)}: ${hasMeme ? `loved by ${plural(love, 'listener')}, liked by ${like}` : 'no meme in this turn'}${ally === null ? '' : `, allied with ${isolate(ally)}`}.`,
+    `${isolate(name)}: ${hasMeme ? `loved by ${plural(love, 'listener')}, liked by\u00a0${like}` : 'no meme in this turn'}${ally === null ? '' : `, allied with ${isolate(ally)}`}.`,
   caption: (caption: string) => `“${isolate(caption)}”`,
   log: (name: string) => `Log of ${isolate(name)}`,
   logTurn: (turn: number) => `Turn ${turn}`,
