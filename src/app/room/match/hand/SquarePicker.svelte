@@ -91,9 +91,12 @@
 </div>
 
 <style>
+  div,
   button {
     position: absolute;
     inset: 0;
+  }
+  button {
     width: 100%;
     padding: 0;
     border: 0;

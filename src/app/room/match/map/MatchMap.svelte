@@ -117,9 +117,13 @@
       light-dark(#fffefb, #141724);
     forced-color-adjust: none;
   }
-  canvas {
+  /* Without a size of its own, a screen reader's touch would not find it. */
+  [role='img'] {
     position: absolute;
     inset: 0;
+  }
+  canvas {
+    display: block;
     width: 100%;
     height: 100%;
     will-change: transform;
