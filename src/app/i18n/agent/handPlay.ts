@@ -33,8 +33,8 @@ export const handText = {
     1: (name: string) => `You have left ${name}, so you have no ally now.`,
     2: (name: string) => `Your alliance with ${name} is over, and you cannot go back to it. Choose another ally.`
   },
-  deserted: (name: string, rival: string) =>
-    `${name} has left you for ${rival}, and cannot come back. Choose another ally.`,
+  alliedElsewhere: (name: string, rival: string) =>
+    `${name} is now allied with ${rival}, and you cannot go back to it. Choose another ally.`,
   courted: (name: string, lends: number) =>
     `${name} is courting you, and would have lent you ${lends.toFixed(1)} tickets. You can accept in this turn.`,
   refused: (name: string) => `${name} has not accepted your offer yet. You keep asking until you choose another agent.`,

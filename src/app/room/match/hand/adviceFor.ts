@@ -21,7 +21,9 @@ export function adviceFor(game: Game, names: readonly string[], player: number):
   if (last.ally === null && before?.ally != null) {
     const rival = turns.at(-1)!.entries[before.ally]!.ally
     const former = names[before.ally]!
-    return level === 2 && rival !== null ? handText.deserted(former, names[rival]!) : handText.parted[level](former)
+    return level === 2 && rival !== null
+      ? handText.alliedElsewhere(former, names[rival]!)
+      : handText.parted[level](former)
   }
   // An offer is answered in the turn after it is made. The refusal is told once.
   const isRefused = wanted !== null && before?.offer === wanted && last.ally !== wanted

@@ -55,10 +55,10 @@ it('points out a suitor only if it lends more than the present ally', () => {
   expect(advice(1, 3)).toMatch(/Walk towards a crowd’s path/)
 })
 
-it('says for whom an ally has left', () => {
+it('names a former ally’s new partner', () => {
   const deserted = turnWith(null)
   deserted.entries[1]!.ally = 2
   expect(adviceFor({ level: 2, turns: [turnWith(1), deserted], wanted: null }, NAMES, 0)).toMatch(
-    /^Ann has left you for Bob/
+    /^Ann is now allied with Bob/
   )
 })
